@@ -41,18 +41,8 @@ fn main() -> ExitCode {
             "sticky, 500 members",
             "sticky, 250 members",
         ),
-        rounds.at_most(
-            3.0,
-            "sticky, 1,000 members / 500",
-            "sticky",
-            "sticky, 500 members",
-        ),
-        rounds.at_most(
-            12.0,
-            "sticky, 1,000 members / 125",
-            "sticky",
-            "sticky, 125 members",
-        ),
+        rounds.at_most(3.0, "sticky, 1,000 members / 500", "sticky", "sticky, 500 members"),
+        rounds.at_most(12.0, "sticky, 1,000 members / 125", "sticky", "sticky, 125 members"),
     ];
     rounds.report("1,000 members, 10,000 partitions, one member new", &ratios)
 }
@@ -67,32 +57,16 @@ struct Bench {
 
 const CONTESTANTS: &Contestants<Bench> = &[
     ("range", |bench| cost(Assignor::Range, &bench.whole)),
-    ("roundrobin", |bench| {
-        cost(Assignor::RoundRobin, &bench.whole)
-    }),
+    ("roundrobin", |bench| cost(Assignor::RoundRobin, &bench.whole)),
     ("sticky", |bench| cost(Assignor::Sticky, &bench.whole)),
-    ("sticky, 500 members", |bench| {
-        cost(Assignor::Sticky, &bench.half)
-    }),
-    ("sticky, 250 members", |bench| {
-        cost(Assignor::Sticky, &bench.quarter)
-    }),
-    ("sticky, 125 members", |bench| {
-        cost(Assignor::Sticky, &bench.eighth)
-    }),
-    ("cooperative-sticky", |bench| {
-        cost(Assignor::CooperativeSticky, &bench.whole)
-    }),
+    ("sticky, 500 members", |bench| cost(Assignor::Sticky, &bench.half)),
+    ("sticky, 250 members", |bench| cost(Assignor::Sticky, &bench.quarter)),
+    ("sticky, 125 members", |bench| cost(Assignor::Sticky, &bench.eighth)),
+    ("cooperative-sticky", |bench| cost(Assignor::CooperativeSticky, &bench.whole)),
     ("uniform", |bench| cost(Assignor::Uniform, &bench.whole)),
-    ("server-range", |bench| {
-        cost(Assignor::ServerRange, &bench.whole)
-    }),
-    ("sticky, unequal subscriptions", |bench| {
-        cost(Assignor::Sticky, &bench.unequal)
-    }),
-    ("uniform, unequal subscriptions", |bench| {
-        cost(Assignor::Uniform, &bench.unequal)
-    }),
+    ("server-range", |bench| cost(Assignor::ServerRange, &bench.whole)),
+    ("sticky, unequal subscriptions", |bench| cost(Assignor::Sticky, &bench.unequal)),
+    ("uniform, unequal subscriptions", |bench| cost(Assignor::Uniform, &bench.unequal)),
 ];
 
 fn cost(assignor: Assignor, group: &Group) -> f64 {
@@ -106,11 +80,7 @@ fn group(members: u32, alike: bool) -> Group {
         let (partitions, id) = (members, u128::from(topic + 1) << 70);
         group.topics.insert(
             Arc::from(format!("topic-{topic}")),
-            Topic {
-                partitions,
-                id,
-                racks: Vec::new(),
-            },
+            Topic { partitions, id, racks: Vec::new() },
         );
     }
     let topics: Vec<Arc<str>> = group.topics.keys().cloned().collect();

@@ -28,11 +28,7 @@ const HEARTBEAT_INTERVAL_MS: u64 = 5_000;
 const STEADY_HEARTBEATS: usize = 50_000;
 const MODEL: &str = "rolling deployment, model";
 const KAFKA: &str = "rolling deployment, Kafka 4.4.0";
-const SIZES: [&str; 3] = [
-    "steady, 10 members",
-    "steady, 1,000 members",
-    "steady, 10,000 members",
-];
+const SIZES: [&str; 3] = ["steady, 10 members", "steady, 1,000 members", "steady, 10,000 members"];
 
 struct Bench {
     stable: [Workload; 3],
@@ -62,18 +58,8 @@ fn main() -> ExitCode {
     }
     let rounds = Rounds::play(&mut bench, &contestants);
     let mut ratios = vec![
-        rounds.at_most(
-            3.0,
-            "consumer heartbeat, 1,000 members / 10",
-            SIZES[1],
-            SIZES[0],
-        ),
-        rounds.at_most(
-            3.0,
-            "consumer heartbeat, 10,000 members / 10",
-            SIZES[2],
-            SIZES[0],
-        ),
+        rounds.at_most(3.0, "consumer heartbeat, 1,000 members / 10", SIZES[1], SIZES[0]),
+        rounds.at_most(3.0, "consumer heartbeat, 10,000 members / 10", SIZES[2], SIZES[0]),
     ];
     if let Some(Kafka(mut process)) = bench.kafka {
         // Waiting closes its standard input, which ends it.
@@ -114,9 +100,7 @@ impl Workload {
         let mut workload = Self {
             cluster: Cluster::new(&setup).unwrap(),
             setup,
-            members: (0..groups * size)
-                .map(|number| joining(number / size, number))
-                .collect(),
+            members: (0..groups * size).map(|number| joining(number / size, number)).collect(),
             sent: Vec::new(),
         };
         workload.run_intervals(6);
@@ -142,9 +126,7 @@ impl Workload {
     fn run_intervals(&mut self, count: u32) {
         for _ in 0..count {
             (0..self.members.len()).for_each(|number| self.heartbeat(number));
-            self.cluster
-                .advance_to(self.cluster.now() + HEARTBEAT_INTERVAL_MS)
-                .unwrap();
+            self.cluster.advance_to(self.cluster.now() + HEARTBEAT_INTERVAL_MS).unwrap();
         }
     }
 
@@ -158,21 +140,12 @@ impl Workload {
             topic_partitions: response.assignment,
             ..ConsumerGroupHeartbeat::default()
         };
-        self.sent.push(Exchange {
-            at: self.cluster.now(),
-            request,
-            epoch: response.member_epoch,
-        });
+        self.sent.push(Exchange { at: self.cluster.now(), request, epoch: response.member_epoch });
     }
 
     fn time_steady_heartbeats(&mut self) -> f64 {
-        let requests: Vec<_> = self
-            .members
-            .iter()
-            .cycle()
-            .take(STEADY_HEARTBEATS)
-            .map(envelope)
-            .collect();
+        let requests: Vec<_> =
+            self.members.iter().cycle().take(STEADY_HEARTBEATS).map(envelope).collect();
         millis(|| {
             for request in requests {
                 assert!(send(&mut self.cluster, request).assignment.is_none());
@@ -182,11 +155,7 @@ impl Workload {
 
     fn time_replay(&self) -> f64 {
         let mut cluster = Cluster::new(&self.setup).unwrap();
-        let requests: Vec<_> = self
-            .sent
-            .iter()
-            .map(|sent| envelope(&sent.request))
-            .collect();
+        let requests: Vec<_> = self.sent.iter().map(|sent| envelope(&sent.request)).collect();
         millis(|| {
             for (sent, request) in self.sent.iter().zip(requests) {
                 if sent.at > cluster.now() {
@@ -242,13 +211,7 @@ impl Kafka {
         std::fs::write(file, sequence.to_string()).unwrap();
         eprintln!("Warming up Kafka's coordinator for 20 s");
         let java = Command::new("java")
-            .args([
-                "-Xms1g",
-                "-Dlog4j2.level=OFF",
-                "orrery.coordinator.Main",
-                "bench",
-                file,
-            ])
+            .args(["-Xms1g", "-Dlog4j2.level=OFF", "orrery.coordinator.Main", "bench", file])
             .env("CLASSPATH", classpath)
             .stdin(Stdio::piped())
             .stdout(Stdio::piped())
@@ -258,13 +221,8 @@ impl Kafka {
 
     fn time_replay(&mut self) -> f64 {
         writeln!(self.0.stdin.as_mut().unwrap()).unwrap();
-        let line = BufReader::new(self.0.stdout.as_mut().unwrap())
-            .lines()
-            .next();
-        line.expect("Kafka responds as the model does")
-            .unwrap()
-            .parse()
-            .unwrap()
+        let line = BufReader::new(self.0.stdout.as_mut().unwrap()).lines().next();
+        line.expect("Kafka responds as the model does").unwrap().parse().unwrap()
     }
 }
 

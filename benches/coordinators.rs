@@ -64,10 +64,7 @@ fn main() -> ExitCode {
             "kaas, joins of 100 members",
         ),
     ];
-    rounds.report(
-        &format!("{HEARTBEATS} heartbeats, {ROUNDS} rounds of joins"),
-        &ratios,
-    )
+    rounds.report(&format!("{HEARTBEATS} heartbeats, {ROUNDS} rounds of joins"), &ratios)
 }
 
 struct Bench {
@@ -78,18 +75,10 @@ struct Bench {
 }
 
 const CONTESTANTS: &Contestants<Bench> = &[
-    ("Kafka, heartbeats, 10 members", |bench| {
-        bench.few.heartbeats()
-    }),
-    ("Kafka, heartbeats, 1,000 members", |bench| {
-        bench.more.heartbeats()
-    }),
-    ("Kafka, heartbeats, 100,000 members", |bench| {
-        bench.many.heartbeats()
-    }),
-    ("kaas, heartbeats, 100,000 members", |bench| {
-        bench.kaas.heartbeats()
-    }),
+    ("Kafka, heartbeats, 10 members", |bench| bench.few.heartbeats()),
+    ("Kafka, heartbeats, 1,000 members", |bench| bench.more.heartbeats()),
+    ("Kafka, heartbeats, 100,000 members", |bench| bench.many.heartbeats()),
+    ("kaas, heartbeats, 100,000 members", |bench| bench.kaas.heartbeats()),
     ("Kafka, joins of 10 members", |_| joins::<Kafka>(10)),
     ("Kafka, joins of 100 members", |_| joins::<Kafka>(100)),
     ("Kafka, joins of 1,000 members", |_| joins::<Kafka>(1_000)),
@@ -118,24 +107,18 @@ fn join(system: &mut impl Coordinator, group: &str, members: u64) -> Vec<Identit
             member_id: Arc::default(),
             group_instance_id: None,
             protocol_type: Arc::from("consumer"),
-            protocols: Arc::from([Protocol {
-                name: Arc::from("range"),
-                metadata: Arc::default(),
-            }]),
+            protocols: Arc::from([Protocol { name: Arc::from("range"), metadata: Arc::default() }]),
         }));
     }
     system.wait(3_000);
-    let joined = system
-        .answers()
-        .into_iter()
-        .filter_map(|answer| match answer.response {
-            Response::JoinGroup(joined) if joined.error_code == ErrorCode::None => Some(Identity {
-                member_id: joined.member_id,
-                group_instance_id: None,
-                generation_id: joined.generation_id,
-            }),
-            _ => None,
-        });
+    let joined = system.answers().into_iter().filter_map(|answer| match answer.response {
+        Response::JoinGroup(joined) if joined.error_code == ErrorCode::None => Some(Identity {
+            member_id: joined.member_id,
+            group_instance_id: None,
+            generation_id: joined.generation_id,
+        }),
+        _ => None,
+    });
     joined.collect()
 }
 
@@ -153,9 +136,7 @@ trait Coordinator: Sized {
             let id = format!("g{group}");
             let joined = join(&mut system, &id, each);
             let id: Arc<str> = Arc::from(id);
-            system
-                .members()
-                .extend(joined.into_iter().map(|who| (id.clone(), who)));
+            system.members().extend(joined.into_iter().map(|who| (id.clone(), who)));
         }
         system
     }
@@ -164,9 +145,8 @@ trait Coordinator: Sized {
     fn heartbeats(&mut self) -> f64 {
         let members = self.members().clone();
         let asked = (0..HEARTBEATS).map(|number| members[number * 7_919 % members.len()].clone());
-        let requests: Vec<_> = asked
-            .map(|(group_id, who)| Request::Heartbeat(Heartbeat { group_id, who }))
-            .collect();
+        let requests: Vec<_> =
+            asked.map(|(group_id, who)| Request::Heartbeat(Heartbeat { group_id, who })).collect();
         let millis = millis(|| requests.into_iter().for_each(|request| self.ask(request)));
         assert_eq!(self.answers().len(), HEARTBEATS);
         millis
@@ -203,10 +183,7 @@ struct Kaas(cluster::Cluster, Vec<(Arc<str>, Identity)>);
 
 impl Coordinator for Kaas {
     fn start() -> Self {
-        let setup = command::Setup {
-            brokers: vec!["kaas-0".to_owned()],
-            ..Default::default()
-        };
+        let setup = command::Setup { brokers: vec!["kaas-0".to_owned()], ..Default::default() };
         Self(cluster::Cluster::new(&setup).unwrap(), Vec::new())
     }
 

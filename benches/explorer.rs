@@ -26,10 +26,7 @@ fn main() -> ExitCode {
     assert_eq!(states, check());
     let rounds = Rounds::play(&mut (), CONTESTANTS);
     for (name, millis) in rounds.medians() {
-        eprintln!(
-            "{name}: {:.0} states a second",
-            f64::from(states) / millis * 1e3
-        );
+        eprintln!("{name}: {:.0} states a second", f64::from(states) / millis * 1e3);
     }
     let ratio = rounds.at_most(1.0, "explorer / stateright", "explorer", "stateright");
     rounds.report(
@@ -38,27 +35,18 @@ fn main() -> ExitCode {
     )
 }
 
-const CONTESTANTS: &Contestants<()> = &[
-    ("explorer", |()| millis(explore)),
-    ("stateright", |()| millis(check)),
-];
+const CONTESTANTS: &Contestants<()> =
+    &[("explorer", |()| millis(explore)), ("stateright", |()| millis(check))];
 
 fn explore() -> u32 {
-    let bounds = Bounds {
-        brokers: 3,
-        groups: 2,
-        depth: DEPTH,
-        states: u32::MAX,
-    };
+    let bounds = Bounds { brokers: 3, groups: 2, depth: DEPTH, states: u32::MAX };
     let mut explorer = Explorer::new(bounds, Rules::default()).unwrap();
     while explorer.search(u32::MAX) {}
     explorer.report().states
 }
 
 fn check() -> u32 {
-    Checked(Model::new(3, 2, Rules::default()).unwrap())
-        .count(DEPTH)
-        .0
+    Checked(Model::new(3, 2, Rules::default()).unwrap()).count(DEPTH).0
 }
 
 const DEPTH: u32 = 7;

@@ -20,11 +20,7 @@ use support::{Contestants, Rounds, millis};
 
 fn main() -> ExitCode {
     let playback = Playback::new(scenario(), END_MS).unwrap();
-    let about = format!(
-        "{} events, {} frames",
-        playback.events().len(),
-        playback.len()
-    );
+    let about = format!("{} events, {} frames", playback.events().len(), playback.len());
     assert!(playback.events().len() >= 100_000, "{about}");
     let rounds = Rounds::play(&mut { playback }, CONTESTANTS);
     let ratios = [rounds.at_most(
@@ -37,14 +33,11 @@ fn main() -> ExitCode {
 }
 
 const CONTESTANTS: &Contestants<Playback> = &[
-    ("the whole run", |_| {
-        millis(|| Playback::new(scenario(), END_MS).unwrap())
-    }),
+    ("the whole run", |_| millis(|| Playback::new(scenario(), END_MS).unwrap())),
     ("a moment, 95th of 100", |playback| {
         let places = (0..100).map(|place| playback.len() / 100 * place + place % 7);
-        let mut seeks: Vec<f64> = places
-            .map(|frames| millis(|| playback.snapshot(frames)))
-            .collect();
+        let mut seeks: Vec<f64> =
+            places.map(|frames| millis(|| playback.snapshot(frames))).collect();
         seeks.sort_by(f64::total_cmp);
         seeks[94]
     }),

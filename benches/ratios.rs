@@ -34,12 +34,7 @@ fn main() -> ExitCode {
     bench.check();
     let rounds = Rounds::play(&mut bench, CONTESTANTS);
     let ratios = [
-        rounds.at_most(
-            1.3,
-            "bulk route / bare FNV loop",
-            "bulk route",
-            "bare FNV loop",
-        ),
+        rounds.at_most(1.3, "bulk route / bare FNV loop", "bulk route", "bare FNV loop"),
         rounds.at_most(
             1.3,
             "bulk route of lines / bare FNV loop over lines",
@@ -87,9 +82,7 @@ const CONTESTANTS: &Contestants<Bench> = &[
         let hashes = bench.keys.iter().map(|key| fnv1a_32(key.as_bytes()));
         millis(|| hashes.fold(0, |sum, hash| sum ^ hash))
     }),
-    ("bare FNV loop over lines", |bench| {
-        millis(|| bare_lines(bench.lines.as_bytes()))
-    }),
+    ("bare FNV loop over lines", |bench| millis(|| bare_lines(bench.lines.as_bytes()))),
     ("bulk route", |bench| {
         millis(|| coordinators_of(bench.keys.iter().map(String::as_str), &bench.brokers))
     }),
@@ -97,9 +90,7 @@ const CONTESTANTS: &Contestants<Bench> = &[
         millis(|| coordinators_of_lines(bench.lines.as_bytes(), &bench.brokers).unwrap())
     }),
     ("one route call per id", |bench| millis(|| bench.calls())),
-    ("clone, sort, hash map per call", |bench| {
-        millis(|| naive(&bench.keys, &bench.ids))
-    }),
+    ("clone, sort, hash map per call", |bench| millis(|| naive(&bench.keys, &bench.ids))),
     ("placement, first resolution", |bench| {
         let keys = bench.keys.iter().map(String::as_str);
         millis(|| {
@@ -110,18 +101,10 @@ const CONTESTANTS: &Contestants<Bench> = &[
     }),
     ("toggle a broker on the placement", |bench| {
         let coordinators = &mut bench.coordinators;
-        millis(|| {
-            bench
-                .placement
-                .coordinators_into(&bench.toggled, coordinators)
-        })
+        millis(|| bench.placement.coordinators_into(&bench.toggled, coordinators))
     }),
-    ("plan of a restart", |bench| {
-        millis(|| restart(&bench.assignment))
-    }),
-    ("plan of a restart, twice the groups", |bench| {
-        millis(|| restart(&bench.assignment_twice))
-    }),
+    ("plan of a restart", |bench| millis(|| restart(&bench.assignment))),
+    ("plan of a restart, twice the groups", |bench| millis(|| restart(&bench.assignment_twice))),
 ];
 
 struct Bench {
@@ -161,23 +144,14 @@ impl Bench {
     /// All contestants do the same work.
     fn check(&self) {
         let expected = naive(&self.keys, &self.ids);
-        assert_eq!(
-            coordinators_of(self.keys.iter().map(String::as_str), &self.brokers),
-            expected
-        );
-        assert_eq!(
-            coordinators_of_lines(self.lines.as_bytes(), &self.brokers).unwrap(),
-            expected
-        );
+        assert_eq!(coordinators_of(self.keys.iter().map(String::as_str), &self.brokers), expected);
+        assert_eq!(coordinators_of_lines(self.lines.as_bytes(), &self.brokers).unwrap(), expected);
         assert_eq!(self.placement.coordinators(&self.brokers), expected);
         assert_eq!(self.calls(), expected);
     }
 
     fn calls(&self) -> Vec<u32> {
-        self.keys
-            .iter()
-            .map(|key| self.brokers.route(key).coordinator.unwrap())
-            .collect()
+        self.keys.iter().map(|key| self.brokers.route(key).coordinator.unwrap()).collect()
     }
 }
 
@@ -200,17 +174,13 @@ fn naive(keys: &[String], ids: &[String]) -> Vec<u32> {
     let coordinator = |key: &String| {
         let mut sorted = ids.to_vec();
         sorted.sort();
-        let alive: HashMap<String, bool> = sorted
-            .iter()
-            .map(|id| (id.clone(), id != "kaas-4"))
-            .collect();
+        let alive: HashMap<String, bool> =
+            sorted.iter().map(|id| (id.clone(), id != "kaas-4")).collect();
         let slot = fnv1a_32(key.as_bytes()) as usize % sorted.len();
         if alive[&sorted[slot]] {
             return slot as u32;
         }
-        let up: Vec<usize> = (0..sorted.len())
-            .filter(|&index| alive[&sorted[index]])
-            .collect();
+        let up: Vec<usize> = (0..sorted.len()).filter(|&index| alive[&sorted[index]]).collect();
         up[slot % up.len()] as u32
     };
     keys.iter().map(coordinator).collect()
@@ -246,13 +216,7 @@ fn restart(assignment: &str) -> Plan {
         batch: NonZeroU32::MIN,
     };
     let assignment = Assignment::parse(assignment).unwrap();
-    plan(
-        &PlanStart::new(assignment, []),
-        &[restart],
-        &PlanOptions::default(),
-    )
-    .unwrap()
-    .plan
+    plan(&PlanStart::new(assignment, []), &[restart], &PlanOptions::default()).unwrap().plan
 }
 
 /// Ids as they occur: short ones, connector names, dotted ones with a suffix.

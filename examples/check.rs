@@ -25,10 +25,7 @@ fn check() -> Result<ExitCode, Box<dyn std::error::Error>> {
     }
     if let Report::Kaas(kaas) = &report {
         for group in kaas.groups.iter() {
-            println!(
-                "{:?} last committed at {:?}",
-                group.group_id, group.last_commit_at
-            );
+            println!("{:?} last committed at {:?}", group.group_id, group.last_commit_at);
         }
     }
     Ok(assessment.gate.exit_code.into())

@@ -17,11 +17,7 @@ mod oracle;
 pub fn lab(bytes: &[u8]) {
     const API_VERSIONS: [u8; 14] = [0, 0, 0, 10, 0, 18, 0, 0, 0, 0, 0, 0, 0, 0];
     for (flavor, broker) in [(Flavor::Kaas, "kaas-0"), (Flavor::Kafka, "kafka-0")] {
-        let options = Options {
-            flavor: Some(flavor),
-            brokers: Some(1),
-            ..Options::default()
-        };
+        let options = Options { flavor: Some(flavor), brokers: Some(1), ..Options::default() };
         let mut lab = Lab::new(Source::Empty, &options).expect("the options are valid");
         lab.set_port(broker, 9092);
         lab.connect(1, broker);
@@ -33,13 +29,8 @@ pub fn lab(bytes: &[u8]) {
         }
         lab.drain_output();
         lab.receive(2, &API_VERSIONS);
-        assert!(matches!(
-            lab.drain_output().as_slice(),
-            [Output::Send(2, _)]
-        ));
-        let saved = lab
-            .scenario("lab")
-            .expect("every accepted request can be saved");
+        assert!(matches!(lab.drain_output().as_slice(), [Output::Send(2, _)]));
+        let saved = lab.scenario("lab").expect("every accepted request can be saved");
         let saved = scenario::parse(&saved.text).expect("what is written is read");
         assert_eq!(scenario::run(&saved, None).to_text("lab"), "");
     }
@@ -59,18 +50,13 @@ pub fn log(bytes: &[u8]) {
         inputs.begin("log");
         bytes.chunks(size).for_each(|chunk| inputs.push(chunk));
         inputs.end();
-        inputs.report(diagnose::Options {
-            redact: bytes.len().is_multiple_of(2),
-        })
+        inputs.report(diagnose::Options { redact: bytes.len().is_multiple_of(2) })
     });
     // How much of a corrupt stream is inflated does depend on them.
     if !bytes.starts_with(&[0x1f, 0x8b]) {
         assert_eq!(whole, chunked);
     }
-    assert_eq!(
-        whole.status == diagnose::Status::Diagnosed,
-        !whole.diagnoses.is_empty()
-    );
+    assert_eq!(whole.status == diagnose::Status::Diagnosed, !whole.diagnoses.is_empty());
     for found in &whole.diagnoses {
         assert!(!found.evidence.is_empty() && !found.summary.text().contains("{$"));
         assert!(!diagnose::incident::advice(found.cause, &found.facts).is_empty());
@@ -107,10 +93,7 @@ pub fn scenario(bytes: &[u8]) {
         return;
     };
     let read = json::parse(text).is_ok();
-    assert_eq!(
-        read,
-        serde_json::from_str::<serde_json::Value>(text).is_ok()
-    );
+    assert_eq!(read, serde_json::from_str::<serde_json::Value>(text).is_ok());
     if let Ok(parsed) = scenario::parse(text) {
         let again = scenario::parse(&parsed.to_text()).expect("what is written is read");
         assert_eq!(again.to_text(), parsed.to_text());
@@ -140,9 +123,5 @@ fn volume(path: &str, bytes: &[u8]) {
 
 const PLAYED_MS: u64 = 600_000;
 
-const LIMITS: Limits = Limits {
-    file_bytes: 1 << 12,
-    total_bytes: 1 << 16,
-    files: 100,
-    unpacked_bytes: 1 << 20,
-};
+const LIMITS: Limits =
+    Limits { file_bytes: 1 << 12, total_bytes: 1 << 16, files: 100, unpacked_bytes: 1 << 20 };

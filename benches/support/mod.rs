@@ -39,40 +39,22 @@ impl Rounds {
     pub fn play<State>(state: &mut State, contestants: &Contestants<State>) -> Self {
         let mut round = || contestants.iter().map(|(_, run)| run(state)).collect();
         let rows: Vec<Vec<f64>> = (0..=ROUNDS).map(|_| round()).skip(1).collect();
-        Self {
-            names: contestants.iter().map(|(name, _)| *name).collect(),
-            rows,
-        }
+        Self { names: contestants.iter().map(|(name, _)| *name).collect(), rows }
     }
 
     pub fn at_most(&self, limit: f64, name: &'static str, above: &str, below: &str) -> Ratio {
         let [above, below] = [above, below].map(|name| self.place(name));
-        let mut values: Vec<f64> = self
-            .rows
-            .iter()
-            .map(|row| row[above] / row[below])
-            .collect();
+        let mut values: Vec<f64> = self.rows.iter().map(|row| row[above] / row[below]).collect();
         values.sort_by(f64::total_cmp);
-        Ratio {
-            name,
-            limit,
-            at_most: true,
-            values,
-        }
+        Ratio { name, limit, at_most: true, values }
     }
 
     pub fn at_least(&self, limit: f64, name: &'static str, above: &str, below: &str) -> Ratio {
-        Ratio {
-            at_most: false,
-            ..self.at_most(limit, name, above, below)
-        }
+        Ratio { at_most: false, ..self.at_most(limit, name, above, below) }
     }
 
     fn place(&self, name: &str) -> usize {
-        self.names
-            .iter()
-            .position(|own| *own == name)
-            .expect("a contestant of this name")
+        self.names.iter().position(|own| *own == name).expect("a contestant of this name")
     }
 
     /// Median milliseconds of each contestant.
@@ -95,11 +77,7 @@ impl Rounds {
             }
             ratios.iter().for_each(Ratio::print);
         }
-        if ratios.iter().all(Ratio::holds) {
-            ExitCode::SUCCESS
-        } else {
-            ExitCode::FAILURE
-        }
+        if ratios.iter().all(Ratio::holds) { ExitCode::SUCCESS } else { ExitCode::FAILURE }
     }
 
     fn json(&self, about: &str, ratios: &[Ratio]) -> Value {
@@ -114,11 +92,7 @@ impl Rounds {
 
 impl Ratio {
     fn holds(&self) -> bool {
-        if self.at_most {
-            self.median() <= self.limit
-        } else {
-            self.median() >= self.limit
-        }
+        if self.at_most { self.median() <= self.limit } else { self.median() >= self.limit }
     }
 
     fn median(&self) -> f64 {
@@ -132,10 +106,8 @@ impl Ratio {
 
     fn print(&self) {
         let [low, high] = self.noise();
-        let (bound, verdict) = (
-            if self.at_most { "<=" } else { ">=" },
-            if self.holds() { "holds" } else { "MISSED" },
-        );
+        let (bound, verdict) =
+            (if self.at_most { "<=" } else { ">=" }, if self.holds() { "holds" } else { "MISSED" });
         println!(
             "{verdict:<6} {:<56} {:8.3} [{low:.3} .. {high:.3}] {bound} {}",
             self.name,

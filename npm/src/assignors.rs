@@ -19,10 +19,7 @@ pub fn assign(assignor: &str, group: &str, redact: bool) -> Result<JsValue, JsVa
     let mut report = Report::of(assignor, &group);
     if redact {
         redact_assignments([&mut report], &mut []);
-        return to_js(&Assigned {
-            report,
-            next: "null".to_owned(),
-        });
+        return to_js(&Assigned { report, next: "null".to_owned() });
     }
     // JSON text, because only JSON.parse keeps a topic named `__proto__` as an ordinary key.
     let next = report.next(&group).to_json().to_text();
@@ -57,11 +54,7 @@ pub fn compare_assignors(
     if redact {
         redact_assignments([&mut left, &mut right], &mut differs);
     }
-    to_js(&Compared {
-        left,
-        right,
-        differs,
-    })
+    to_js(&Compared { left, right, differs })
 }
 
 /// Returns a warning for each subscribed topic that the group does not define.

@@ -22,10 +22,7 @@ impl IdHasher {
     /// Creates a hasher with capacity for `ids` hashes.
     #[wasm_bindgen(constructor)]
     pub fn new(ids: usize) -> Self {
-        Self {
-            scratch: Vec::new(),
-            hashes: Vec::with_capacity(ids),
-        }
+        Self { scratch: Vec::new(), hashes: Vec::with_capacity(ids) }
     }
 
     /// Grows the input buffer to `bytes` and returns its address.
@@ -50,8 +47,7 @@ impl IdHasher {
 
     /// Hashes the first `bytes` of the buffer as one id.
     pub fn id(&mut self, bytes: usize) {
-        self.hashes
-            .push(fnv1a_32(self.scratch.get(..bytes).unwrap_or_default()));
+        self.hashes.push(fnv1a_32(self.scratch.get(..bytes).unwrap_or_default()));
     }
 
     /// Returns the broker index of each id's coordinator.
@@ -86,8 +82,7 @@ impl HashedIds {
     pub fn coordinators(&mut self, brokers: Vec<String>, alive: Vec<String>) -> Uint32Array {
         let brokers = Brokers::from_ids(&brokers, &alive);
         self.placement.fit(&brokers);
-        self.placement
-            .coordinators_into(&brokers, &mut self.coordinators);
+        self.placement.coordinators_into(&brokers, &mut self.coordinators);
         Uint32Array::from(self.coordinators.as_slice())
     }
 }

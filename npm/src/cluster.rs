@@ -32,10 +32,7 @@ impl Cluster {
     #[wasm_bindgen(constructor)]
     pub fn new(head: &str) -> Result<Self, JsValue> {
         let interpreter = Interpreter::new(head).map_err(in_argument("head"))?;
-        Ok(Self {
-            interpreter,
-            gaps: Vec::new(),
-        })
+        Ok(Self { interpreter, gaps: Vec::new() })
     }
 
     /// Starts a kaas cluster on the files of a volume.
@@ -44,23 +41,17 @@ impl Cluster {
         let files = Vec::from_iter(files.into_iter().map(File::from));
         let volume = Volume::read(files.clone());
         accepted_assignment(&volume, "volume")?;
-        let active = PlanStart::of_volume(&volume)
-            .map(|start| start.active_groups())
-            .unwrap_or_default();
+        let active =
+            PlanStart::of_volume(&volume).map(|start| start.active_groups()).unwrap_or_default();
         let texts = Vec::from_iter(volume.texts(&files));
         let interpreter = interpret_volume(head, &texts, volume.version.simulated(), active)
             .map_err(in_argument("head"))?;
-        Ok(Self {
-            interpreter,
-            gaps: volume.gaps(),
-        })
+        Ok(Self { interpreter, gaps: volume.gaps() })
     }
 
     /// Applies a step.
     pub fn apply(&mut self, command: &str) -> Result<(), JsValue> {
-        self.interpreter
-            .apply(command)
-            .map_err(in_argument("command"))
+        self.interpreter.apply(command).map_err(in_argument("command"))
     }
 
     /// Advances virtual time.
@@ -90,10 +81,7 @@ impl Cluster {
 
     /// The answer for the steps so far.
     pub fn answer(&self, language: &str) -> Result<JsValue, JsValue> {
-        to_js(&answer(
-            ScenarioAnswer::of_steps(&self.interpreter, &self.gaps),
-            language,
-        ))
+        to_js(&answer(ScenarioAnswer::of_steps(&self.interpreter, &self.gaps), language))
     }
 
     /// The present `assignment.json`, if there is one that brokers can read.

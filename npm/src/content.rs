@@ -45,11 +45,7 @@ pub fn lessons() -> Result<JsValue, JsValue> {
 pub fn course() -> Result<JsValue, JsValue> {
     to_js(&Chapter::all().map(|chapter| {
         let names = Vec::from_iter(chapter.lessons.iter().map(|lesson| &lesson.name));
-        (
-            chapter.title().text_in(locale()),
-            chapter.length().text_in(locale()),
-            names,
-        )
+        (chapter.title().text_in(locale()), chapter.length().text_in(locale()), names)
     }))
 }
 
@@ -57,9 +53,8 @@ pub fn course() -> Result<JsValue, JsValue> {
 #[wasm_bindgen(js_name = lessonDiagnoses)]
 #[must_use]
 pub fn lesson_diagnoses(name: &str) -> Blocks {
-    let answers = content::lesson(name)
-        .map(|lesson| lesson.diagnoses(locale()))
-        .unwrap_or_default();
+    let answers =
+        content::lesson(name).map(|lesson| lesson.diagnoses(locale())).unwrap_or_default();
     Blocks::of(answers.into_iter().flat_map(|(title, answer)| {
         section(title, as_section(answer.blocks(layout(false, false), None)))
     }))
@@ -71,26 +66,16 @@ pub fn runbook(query: &str, language: &str) -> Result<JsValue, JsValue> {
     let locale = Locale::from_tag(language);
     let found = content::search_runbook(query, locale);
     let (entries, is_guess) = (found.entries.into_iter(), found.is_guess);
-    to_js(&Vec::from_iter(
-        entries.map(|entry| RunbookEntry::new(entry, is_guess, locale)),
-    ))
+    to_js(&Vec::from_iter(entries.map(|entry| RunbookEntry::new(entry, is_guess, locale))))
 }
 
 /// Lays out the entry with this id among those of a query, alone or as one section among others.
 #[wasm_bindgen(js_name = runbookEntry)]
 #[must_use]
 pub fn runbook_entry(query: &str, id: &str, is_section: bool) -> Blocks {
-    let entry = content::runbook(query, locale())
-        .into_iter()
-        .find(|entry| entry.id == id);
-    let blocks = entry
-        .map(|entry| entry.blocks(locale()))
-        .unwrap_or_default();
-    Blocks::of(if is_section {
-        as_section(blocks)
-    } else {
-        blocks
-    })
+    let entry = content::runbook(query, locale()).into_iter().find(|entry| entry.id == id);
+    let blocks = entry.map(|entry| entry.blocks(locale())).unwrap_or_default();
+    Blocks::of(if is_section { as_section(blocks) } else { blocks })
 }
 
 /// Simulates a lesson and returns the index of its correct answer.

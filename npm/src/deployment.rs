@@ -31,10 +31,6 @@ pub fn compare(options: &str, on_run: Option<&Function>) -> Result<DeploymentCom
         let is_long = options.deployment.is_long().into();
         let _ = on_run.map(|on_run| on_run.call3(&JsValue::NULL, &run, &runs, &is_long));
     };
-    complete(deployment::compare_options(
-        &options,
-        &Uninterrupted,
-        &report,
-    ))
-    .map_err(in_argument("options"))
+    complete(deployment::compare_options(&options, &Uninterrupted, &report))
+        .map_err(in_argument("options"))
 }

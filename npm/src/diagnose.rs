@@ -54,20 +54,14 @@ impl DiagnosisInputs {
         self.0.end();
         to_json(&orrery::diagnose(
             &self.0,
-            DiagnoseOptions {
-                redact,
-                lang: Locale::from_tag(language),
-            },
+            DiagnoseOptions { redact, lang: Locale::from_tag(language) },
         ))
     }
 
     /// What the command prints, its exit code, and the runbook's entry for the first cause. Only a whole document runs the replays.
     pub fn document(&mut self, redact: bool, all: bool, is_report: bool) -> Vec<JsValue> {
         self.0.end();
-        let (found, layout) = (
-            self.0.investigate(Options { redact }),
-            layout(all, is_report),
-        );
+        let (found, layout) = (self.0.investigate(Options { redact }), layout(all, is_report));
         let entry = found.causes.first().map(DiagnosedCause::runbook_entry);
         vec![
             Blocks::of(found.blocks(layout, layout.has_sections())).into(),

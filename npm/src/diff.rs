@@ -52,10 +52,7 @@ impl Comparison {
     #[wasm_bindgen(js_name = failsOnWorse)]
     #[must_use]
     pub fn fails_on_worse(&self) -> bool {
-        self.0
-            .fail_on
-            .as_ref()
-            .is_some_and(|conditions| conditions.fails_on_worse)
+        self.0.fail_on.as_ref().is_some_and(|conditions| conditions.fails_on_worse)
     }
 
     /// Frees the snapshots.
@@ -65,26 +62,17 @@ impl Comparison {
         earlier: Option<Snapshot>,
     ) -> Result<Output, JsValue> {
         let snapshots = Vec::from_iter(snapshots.into_iter().map(|one| one.0));
-        let options = DiffOptions {
-            earlier: earlier.map(|one| one.0),
-            ..self.0.clone()
-        };
+        let options = DiffOptions { earlier: earlier.map(|one| one.0), ..self.0.clone() };
         output(orrery::diff(&snapshots, &options).map_err(thrown)?)
     }
 }
 
 pub fn output(mut diff: Diff) -> Result<Output, JsValue> {
     let (comparison, mut lists) = match &mut diff {
-        Diff::Kaas(own) => (
-            &mut own.comparison,
-            vec![("moved", Lines::take(&mut own.moved))],
-        ),
+        Diff::Kaas(own) => (&mut own.comparison, vec![("moved", Lines::take(&mut own.moved))]),
         Diff::Kafka(own) => (
             &mut own.comparison,
-            vec![
-                ("moved", Lines::take(&mut own.moved)),
-                ("groups", Lines::take(&mut own.groups)),
-            ],
+            vec![("moved", Lines::take(&mut own.moved)), ("groups", Lines::take(&mut own.groups))],
         ),
     };
     comparison.gate.localize(locale());

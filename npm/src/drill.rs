@@ -16,13 +16,8 @@ pub fn drill(
     language: &str,
 ) -> Result<JsValue, JsValue> {
     to_js(
-        &Drill::new(
-            seed,
-            cause.as_deref(),
-            fix.as_deref(),
-            Locale::from_tag(language),
-        )
-        .map_err(internal)?,
+        &Drill::new(seed, cause.as_deref(), fix.as_deref(), Locale::from_tag(language))
+            .map_err(internal)?,
     )
 }
 
@@ -47,12 +42,8 @@ pub fn kaas_drill(
 /// What the product answers about the evidence of that incident.
 #[wasm_bindgen(js_name = drillDiagnosis)]
 pub fn drill_diagnosis(seed: u32) -> Result<Blocks, JsValue> {
-    let answer = orrery_content::KaasDrill::new(seed)
-        .map_err(internal)?
-        .diagnosis();
-    let blocks = answer
-        .iter()
-        .flat_map(|answer| answer.blocks(layout(false, false), None));
+    let answer = orrery_content::KaasDrill::new(seed).map_err(internal)?.diagnosis();
+    let blocks = answer.iter().flat_map(|answer| answer.blocks(layout(false, false), None));
     Ok(Blocks::of(orrery_model::base::doc::as_section(blocks)))
 }
 

@@ -49,41 +49,25 @@ pub fn explore(
     let (chosen, mut remarks) = choose(start, version, rules)?;
     let design = chosen.design;
     remarks.extend(overridden_rules(design));
-    let unsearched = chosen
-        .changes()
-        .into_iter()
-        .filter(|change| is_unnoticed(design, change.rule));
+    let unsearched =
+        chosen.changes().into_iter().filter(|change| is_unnoticed(design, change.rule));
     remarks
         .extend(unsearched.map(|change| {
             Message::new(keys::EXPLORE_UNSEARCHED).with("name", vec![change.name()])
         }));
-    let bounds = Bounds {
-        brokers,
-        groups,
-        depth,
-        states: STATES_MAX,
-    };
+    let bounds = Bounds { brokers, groups, depth, states: STATES_MAX };
     let remarks = Vec::from_iter(remarks.iter().map(|text| text.text_in(locale())));
     let other = (!has_version).then(|| chosen.in_version(design.version.other()).design);
-    let mut searcher = Searcher {
-        bounds,
-        on_progress,
-        last: None,
-    };
+    let mut searcher = Searcher { bounds, on_progress, last: None };
     // In this order, the searches for ownership that are alike follow each other.
     let mut own = Release::search(design, &mut searcher)?;
     let mut other = (other.map(|other| Release::search(other, &mut searcher))).transpose()?;
     for release in other.iter_mut().chain([&mut own]) {
         release.compare_with_kaas(&mut searcher)?;
     }
-    let svg = draws
-        .then(|| draw(&Vec::from_iter(other.iter().chain([&own])), depth))
-        .flatten();
+    let svg = draws.then(|| draw(&Vec::from_iter(other.iter().chain([&own])), depth)).flatten();
     let other_version = other.map(|other| Box::new(other.result(depth, remarks.clone())));
-    let result = Explored {
-        other_version,
-        ..own.result(depth, remarks)
-    };
+    let result = Explored { other_version, ..own.result(depth, remarks) };
     to_json(&(result, svg))
 }
 
@@ -185,10 +169,7 @@ impl Searcher {
 /// Whether no search depends on a rule or timer.
 fn is_unnoticed(design: Rules, rule: &str) -> bool {
     let noticed = Subject::ALL.map(|subject| subject.noticed(design));
-    !noticed
-        .iter()
-        .flat_map(|design| design.changes())
-        .any(|(own, _)| own == rule)
+    !noticed.iter().flat_map(|design| design.changes()).any(|(own, _)| own == rule)
 }
 
 /// This many states take about 500 MB.

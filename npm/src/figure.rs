@@ -56,14 +56,7 @@ pub fn lookup_figure(
     };
     let (view, findings) =
         orrery_results::explain::route(&snapshot.0, volume, group, options).map_err(thrown)?;
-    Ok(figure::of_volume(
-        volume,
-        &view,
-        options.rules,
-        group,
-        &findings,
-        &style,
-    ))
+    Ok(figure::of_volume(volume, &view, options.rules, group, &findings, &style))
 }
 
 /// Draws a scenario that runs on top of the files of its snapshot.
@@ -75,10 +68,7 @@ pub fn scenario_figure(
     style: &str,
 ) -> Result<String, JsValue> {
     let (snapshot, style) = (contents(snapshot), parse_options(style)?);
-    let options = ParseOptions {
-        snapshot: &snapshot,
-        ..ParseOptions::default()
-    };
+    let options = ParseOptions { snapshot: &snapshot, ..ParseOptions::default() };
     let mut scenario = scenario::parse_with(text, options).map_err(in_argument("scenario"))?;
     scenario.head.seed = seed.or(scenario.head.seed);
     figure::of_scenario(scenario, &style).map_err(in_argument(""))
@@ -95,18 +85,11 @@ pub fn walkthrough_files(
     on_step: Option<Function>,
 ) -> Result<JsValue, JsValue> {
     let snapshot = contents(snapshot);
-    let options = ParseOptions {
-        snapshot: &snapshot,
-        ..ParseOptions::default()
-    };
+    let options = ParseOptions { snapshot: &snapshot, ..ParseOptions::default() };
     let scenario = scenario::parse_with(text, options).map_err(in_argument("scenario"))?;
     let on_step = |number, steps| progress::report(on_step.as_ref(), u64_of(number), u64_of(steps));
     let (export, report) =
         export::checked(&scenario, locale(), &on_step).map_err(in_argument("scenario"))?;
-    let run = RunResult::new(
-        &report,
-        file.as_deref(),
-        to_json(&report.summary(file.as_deref()))?,
-    );
+    let run = RunResult::new(&report, file.as_deref(), to_json(&report.summary(file.as_deref()))?);
     to_js(&(export.files, texts(&export.warnings), run))
 }

@@ -19,16 +19,10 @@ pub fn parse_group(text: &str) -> Result<Group, ArgumentError> {
     }
     let json = json::parse(text)?;
     let group = Group::from(read(&json, |node| node.parse::<GroupArgument>())?);
-    let partitions = group
-        .topics
-        .values()
-        .map(|topic| u64::from(topic.partitions));
+    let partitions = group.topics.values().map(|topic| u64::from(topic.partitions));
     limits::within("partitions", partitions.sum(), limits::PARTITIONS_MAX)?;
     if let Some((index, message)) = duplicate_member(&group) {
-        let path = Path::root()
-            .member("members")
-            .element(index)
-            .member("memberId");
+        let path = Path::root().member("members").element(index).member("memberId");
         let value = json.at_path(&path).unwrap_or(&json);
         return Err(value.error(&path, message).into());
     }
@@ -98,10 +92,7 @@ impl From<MemberArgument> for Member {
                 .flat_map(|(topic, partitions)| Partition::of_topic(topic.into(), partitions))
                 .collect(),
             generation,
-            subscription_generation: member
-                .subscription_generation
-                .flatten()
-                .unwrap_or(generation),
+            subscription_generation: member.subscription_generation.flatten().unwrap_or(generation),
         }
     }
 }

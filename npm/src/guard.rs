@@ -31,9 +31,7 @@ impl StepGuard {
         step: Vec<String>,
     ) -> Result<Self, JsValue> {
         let guard = Guard::new(parse_ignore(&ignore, false)?, timeout);
-        Ok(Self(
-            guard.expecting(NonZeroUsize::new(restarts)).before(&step),
-        ))
+        Ok(Self(guard.expecting(NonZeroUsize::new(restarts)).before(&step)))
     }
 
     /// The arguments of `helm show chart`, if the step is a scaling.
@@ -50,11 +48,7 @@ impl StepGuard {
 
     /// Frees the snapshot.
     pub fn add(&mut self, snapshot: Snapshot, now: u64) -> Result<String, JsValue> {
-        let added = self.0.add(
-            snapshot.0.contents().clone(),
-            snapshot.0.extras().clone(),
-            now,
-        );
+        let added = self.0.add(snapshot.0.contents().clone(), snapshot.0.extras().clone(), now);
         action_json(added.map_err(in_argument(""))?, self.0.deadline_ms())
     }
 
@@ -87,13 +81,8 @@ impl StepGuard {
         paths: Vec<String>,
         restore_directory: Option<String>,
     ) -> Result<Vec<JsValue>, JsValue> {
-        let outcome = self
-            .0
-            .outcome(&paths, restore_directory)
-            .ok_or("the guard has not ended")?;
-        let compared = outcome
-            .copies
-            .map(|indexes| indexes.map(|index| paths.get(index)));
+        let outcome = self.0.outcome(&paths, restore_directory).ok_or("the guard has not ended")?;
+        let compared = outcome.copies.map(|indexes| indexes.map(|index| paths.get(index)));
         let output = match outcome.compared {
             Some(compared) => crate::diff::output(Diff::of_guard(
                 compared,
@@ -105,21 +94,13 @@ impl StepGuard {
                 Output::new(&BTreeMap::from([("answer", &answer)]), &answer, Vec::new())?
             }
         };
-        Ok(vec![
-            outcome.exit_code.into(),
-            to_json(&compared)?.into(),
-            output.into(),
-        ])
+        Ok(vec![outcome.exit_code.into(), to_json(&compared)?.into(), output.into()])
     }
 }
 
 fn action_json(action: Action, deadline_ms: u64) -> Result<String, JsValue> {
     to_json(&match action {
-        Action::Copy {
-            after_ms,
-            waiting_for,
-            reads_settings,
-        } => {
+        Action::Copy { after_ms, waiting_for, reads_settings } => {
             let text = waiting_for.text_in(locale());
             json!({"action": "copy", "afterMs": after_ms, "waitingFor": text, "deadlineMs": deadline_ms, "readsSettings": reads_settings})
         }

@@ -124,9 +124,7 @@ impl Input {
 
     /// The files of the volume.
     pub fn into_files(self) -> Result<Vec<File>, JsValue> {
-        self.opened
-            .into_files(&self.name, locale())
-            .map_err(thrown(&self.name))
+        self.opened.into_files(&self.name, locale()).map_err(thrown(&self.name))
     }
 }
 
@@ -141,8 +139,7 @@ impl ReaderAt for Source<'_> {
     fn read_at(&self, buffer: &mut [u8], offset: u64) -> io::Result<usize> {
         let read = self.0.read(buffer, offset as f64);
         // The cause is dropped: the input is reported as damaged from this offset.
-        read.map(|bytes| bytes as usize)
-            .map_err(|_| io::ErrorKind::Other.into())
+        read.map(|bytes| bytes as usize).map_err(|_| io::ErrorKind::Other.into())
     }
 }
 

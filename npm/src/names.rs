@@ -13,10 +13,7 @@ use crate::localize::texts;
 #[wasm_bindgen(js_name = splitNames)]
 #[must_use]
 pub fn split_names(text: &str) -> Vec<String> {
-    list::split_names(text)
-        .into_iter()
-        .map(str::to_owned)
-        .collect()
+    list::split_names(text).into_iter().map(str::to_owned).collect()
 }
 
 /// Parses a list or a count of brokers.

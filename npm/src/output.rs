@@ -26,11 +26,7 @@ impl Lines {
     }
 
     fn read(&self, start: usize, end: usize) -> Result<String, JsValue> {
-        let lines: Vec<String> = self
-            .0
-            .slice(start..end)
-            .into_iter()
-            .collect::<Result<_, _>>()?;
+        let lines: Vec<String> = self.0.slice(start..end).into_iter().collect::<Result<_, _>>()?;
         Ok(format!("[{}]", lines.join(",\n")))
     }
 }
@@ -51,12 +47,7 @@ impl Output {
         answer: &Answer,
         lists: Vec<(&'static str, Lines)>,
     ) -> Result<Self, JsValue> {
-        Ok(Self {
-            json: to_json(result)?,
-            lists,
-            answer: answer.clone(),
-            svg: None,
-        })
+        Ok(Self { json: to_json(result)?, lists, answer: answer.clone(), svg: None })
     }
 
     pub fn with_figure(self, svg: Option<String>) -> Self {
@@ -73,18 +64,12 @@ impl Output {
 
     /// The name and the length of each long list, as JSON.
     pub fn lists(&self) -> Result<String, JsValue> {
-        to_json(&Vec::from_iter(
-            self.lists.iter().map(|(name, lines)| (name, lines.0.len())),
-        ))
+        to_json(&Vec::from_iter(self.lists.iter().map(|(name, lines)| (name, lines.0.len()))))
     }
 
     /// Elements `start..end` of one of those.
     pub fn list(&self, index: usize, start: usize, end: usize) -> Result<String, JsValue> {
-        self.lists
-            .get(index)
-            .ok_or("no such list")?
-            .1
-            .read(start, end)
+        self.lists.get(index).ok_or("no such list")?.1.read(start, end)
     }
 
     /// The figure, if one was asked for.
@@ -100,11 +85,7 @@ impl Output {
 }
 
 pub fn layout(all: bool, is_report: bool) -> Layout {
-    Layout {
-        locale: locale(),
-        all,
-        is_report,
-    }
+    Layout { locale: locale(), all, is_report }
 }
 
 /// A document that is read once: block by block, or as Markdown.
@@ -118,11 +99,7 @@ pub struct Blocks {
 
 impl Blocks {
     pub fn of(blocks: impl IntoIterator<Item = Block, IntoIter: 'static>) -> Self {
-        Self {
-            blocks: Box::new(blocks.into_iter()),
-            lines: None,
-            markdown: None,
-        }
+        Self { blocks: Box::new(blocks.into_iter()), lines: None, markdown: None }
     }
 }
 
@@ -157,10 +134,7 @@ impl Blocks {
     pub fn next_markdown(&mut self) -> String {
         let blocks = std::mem::replace(&mut self.blocks, Box::new(std::iter::empty()));
         let mut piece = String::new();
-        for line in self
-            .markdown
-            .get_or_insert_with(|| Box::new(markdown::pieces(blocks, 1)))
-        {
+        for line in self.markdown.get_or_insert_with(|| Box::new(markdown::pieces(blocks, 1))) {
             piece += &line;
             if piece.len() >= PIECE_BYTES {
                 break;
@@ -177,9 +151,5 @@ pub fn answer(answer: orrery_analysis::answer::Answer, language: &str) -> Answer
 
 pub fn thrown(error: Error) -> JsValue {
     let thrown = ThrownError::new(error.argument, error.cause);
-    error
-        .file
-        .into_iter()
-        .fold(thrown, ThrownError::in_file)
-        .into()
+    error.file.into_iter().fold(thrown, ThrownError::in_file).into()
 }

@@ -31,10 +31,7 @@ use crate::snapshot::Snapshot;
 
 /// Computes which groups move in each step of the broker changes.
 #[wasm_bindgen]
-#[allow(
-    clippy::too_many_arguments,
-    reason = "they are those of the JavaScript function"
-)]
+#[allow(clippy::too_many_arguments, reason = "they are those of the JavaScript function")]
 pub fn plan(
     snapshot: &Snapshot,
     changes: &str,
@@ -61,31 +58,19 @@ pub fn plan(
         paths,
         lang: Locale::from_tag(language),
     };
-    let (style, mut svg) = (
-        style
-            .as_deref()
-            .map(crate::figure::parse_options)
-            .transpose()?,
-        None,
-    );
+    let (style, mut svg) = (style.as_deref().map(crate::figure::parse_options).transpose()?, None);
     let steps = Cell::new(0);
     let on_step = || progress::report(on_step.as_ref(), steps.replace(steps.get() + 1) + 1, 0);
-    let plan = plan_with(
-        &snapshot.0,
-        &Changes::from_json(changes),
-        options,
-        &on_step,
-        |planned| {
-            svg = style.map(|style| {
-                orrery_figure::plan::image(
-                    &planned.rollout.plan,
-                    &planned.draining,
-                    &planned.answer,
-                    &style,
-                )
-            });
-        },
-    );
+    let plan = plan_with(&snapshot.0, &Changes::from_json(changes), options, &on_step, |planned| {
+        svg = style.map(|style| {
+            orrery_figure::plan::image(
+                &planned.rollout.plan,
+                &planned.draining,
+                &planned.answer,
+                &style,
+            )
+        });
+    });
     Ok(encode(plan.map_err(thrown)?)?.with_figure(svg))
 }
 
@@ -93,10 +78,7 @@ pub fn plan(
 #[wasm_bindgen(js_name = planCommand)]
 #[must_use]
 pub fn plan_command(paths: Vec<String>) -> String {
-    Command::PlanRestart.text(&Target {
-        paths,
-        ..Target::default()
-    })
+    Command::PlanRestart.text(&Target { paths, ..Target::default() })
 }
 
 /// Parses the options that apply to both systems.
@@ -132,15 +114,7 @@ pub fn changes_of_step(
     how: String,
     batch: String,
 ) -> Result<JsValue, JsValue> {
-    to_js(
-        &WrittenStep {
-            kind,
-            value,
-            how,
-            batch,
-        }
-        .changes(),
-    )
+    to_js(&WrittenStep { kind, value, how, batch }.changes())
 }
 
 /// Returns the number and error messages of the first invalid change in a list, or null.
@@ -157,9 +131,7 @@ pub fn invalid_step(files: Vec<JsFile>, changes: &str, redact: bool) -> Result<J
         error = Redaction::of(&[&volume]).refusal(error);
     }
     let problems = error.problems.iter();
-    let messages = problems
-        .map(|problem| problem.message.text_in(locale()))
-        .collect();
+    let messages = problems.map(|problem| problem.message.text_in(locale())).collect();
     to_js(&InvalidStep { step, messages })
 }
 
@@ -172,42 +144,25 @@ struct InvalidStep {
 /// Serializes the plan with its moves in separate tables, which plan.js expands.
 fn encode(mut plan: Plan) -> Result<Output, JsValue> {
     let (forecast, steps): (_, Vec<_>) = match &mut plan {
-        Plan::Kaas(own) => (
-            &mut own.forecast,
-            own.steps
-                .iter_mut()
-                .map(|one| &mut one.step.moved)
-                .collect(),
-        ),
-        Plan::Kafka(own) => (
-            &mut own.forecast,
-            own.steps
-                .iter_mut()
-                .map(|one| &mut one.step.moved)
-                .collect(),
-        ),
+        Plan::Kaas(own) => {
+            (&mut own.forecast, own.steps.iter_mut().map(|one| &mut one.step.moved).collect())
+        }
+        Plan::Kafka(own) => {
+            (&mut own.forecast, own.steps.iter_mut().map(|one| &mut one.step.moved).collect())
+        }
     };
     forecast.gate.localize(locale());
-    let moves = Vec::from_iter(
-        [&mut forecast.moved]
-            .into_iter()
-            .chain(steps)
-            .map(mem::take),
-    );
+    let moves = Vec::from_iter([&mut forecast.moved].into_iter().chain(steps).map(mem::take));
     let (mut groups, mut handovers) = (Interner::default(), Interner::default());
-    let indexes = moves.iter().map(|moves| {
-        Vec::from_iter(moves.iter().flat_map(|moved| {
-            [
-                groups.index(&moved.group_id),
-                handovers.index(&moved.handover),
-            ]
-        }))
-    });
+    let indexes =
+        moves.iter().map(|moves| {
+            Vec::from_iter(moves.iter().flat_map(|moved| {
+                [groups.index(&moved.group_id), handovers.index(&moved.handover)]
+            }))
+        });
     let indexes = Vec::from_iter(indexes);
-    let without_group = |handover: &Arc<Handover>| Move {
-        group_id: "".into(),
-        handover: handover.clone(),
-    };
+    let without_group =
+        |handover: &Arc<Handover>| Move { group_id: "".into(), handover: handover.clone() };
     let encoded = EncodedPlan {
         plan: &plan,
         groups: groups.values,
@@ -247,9 +202,6 @@ impl<'a, T: ?Sized> Interner<'a, T> {
 
 impl<T: ?Sized> Default for Interner<'_, T> {
     fn default() -> Self {
-        Self {
-            indexes: BTreeMap::new(),
-            values: Vec::new(),
-        }
+        Self { indexes: BTreeMap::new(), values: Vec::new() }
     }
 }

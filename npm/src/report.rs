@@ -69,10 +69,7 @@ impl Analysis {
         };
         assessment.gate.localize(locale());
         assessment.verdict.localize(locale());
-        let lists = vec![
-            ("groups", groups),
-            ("findings", Lines::take(&mut assessment.findings)),
-        ];
+        let lists = vec![("groups", groups), ("findings", Lines::take(&mut assessment.findings))];
         Output::new(&report, &report.assessment().answer, lists)
     }
 }
@@ -108,13 +105,8 @@ impl Lookup {
     #[wasm_bindgen(js_name = withoutVolume)]
     pub fn without_volume(&mut self, may_mean_kafka: bool) {
         let other = may_mean_kafka.then_some(keys::KAFKA_ANSWER_DIFFERS);
-        self.0.limits = Some(
-            other
-                .into_iter()
-                .chain([keys::EXPLAIN_NO_VOLUME])
-                .map(Into::into)
-                .collect(),
-        );
+        self.0.limits =
+            Some(other.into_iter().chain([keys::EXPLAIN_NO_VOLUME]).map(Into::into).collect());
     }
 
     pub fn of(&self, snapshot: &Snapshot, group: &str) -> Result<Output, JsValue> {

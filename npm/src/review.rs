@@ -52,10 +52,7 @@ pub fn compare_design(
     files.retain(|(path, _)| !is_secret(path));
     let job = match text {
         Some(text) => {
-            let options = ParseOptions {
-                snapshot: &files,
-                ..ParseOptions::default()
-            };
+            let options = ParseOptions { snapshot: &files, ..ParseOptions::default() };
             let scenario = scenario::parse_with(&text, options).map_err(in_argument("cluster"))?;
             Session::open(&scenario, None)
         }
@@ -64,44 +61,24 @@ pub fn compare_design(
     // The review simulates the cluster itself, so it needs only the session's actions.
     let opened = job.map_err(refused)?;
     let (design, remarks) = choose(opened.preview().timed_design(), version, rules)?;
-    let mut review = Review::new(
-        opened
-            .preview()
-            .redesign(design)
-            .map_err(refused)?
-            .preview(),
-    );
+    let mut review = Review::new(opened.preview().redesign(design).map_err(refused)?.preview());
     let mut results = usize::MAX;
     while review.advance().map_err(refused)? {
         if let Some(callback) = on_progress.as_ref().filter(|_| review.results() != results) {
             let completion = review.completion();
-            callback.call2(
-                &JsValue::NULL,
-                &completion.done.into(),
-                &completion.total.into(),
-            )?;
+            callback.call2(&JsValue::NULL, &completion.done.into(), &completion.total.into())?;
             results = review.results();
         }
     }
     let mut comparison = review.comparison();
     comparison.remarks.splice(..0, remarks);
     let locale = Locale::from_tag(language);
-    let svg = comparison
-        .conclusion
-        .as_ref()
-        .filter(|_| draws)
-        .map(|title| {
-            let events = comparison
-                .table
-                .main_outcome()
-                .and_then(Picture::of_outcome);
-            let pictures = Vec::from_iter(
-                [Picture::Repairs(comparison.table.clone())]
-                    .into_iter()
-                    .chain(events),
-            );
-            review::svg(title, &pictures, locale)
-        });
+    let svg = comparison.conclusion.as_ref().filter(|_| draws).map(|title| {
+        let events = comparison.table.main_outcome().and_then(Picture::of_outcome);
+        let pictures =
+            Vec::from_iter([Picture::Repairs(comparison.table.clone())].into_iter().chain(events));
+        review::svg(title, &pictures, locale)
+    });
     let result = DesignReview::new(comparison, fail_on.is_some(), locale)
         .ok_or("the review is unfinished")?;
     Ok(Output::new(&result, &result.answer, Vec::new())?.with_figure(svg))

@@ -25,10 +25,7 @@ pub fn java_hash_code(text: &str) -> i32 {
 #[wasm_bindgen(js_name = partitionFor)]
 #[must_use]
 pub fn partition_for(group: &str, partitions: u32) -> Option<u32> {
-    Some(orrery_model::kaas::routing::partition_for(
-        group,
-        partitions.try_into().ok()?,
-    ))
+    Some(orrery_model::kaas::routing::partition_for(group, partitions.try_into().ok()?))
 }
 
 /// Returns a key's coordinator by hash, with the intermediate values.
@@ -41,16 +38,10 @@ pub fn coordinator_for(
     let brokers = Brokers::from_ids(&brokers, &alive);
     let route = brokers.route(key);
     to_js(&Route {
-        coordinator: route
-            .coordinator
-            .and_then(|index| brokers.id(index))
-            .map(str::to_owned),
+        coordinator: route.coordinator.and_then(|index| brokers.id(index)).map(str::to_owned),
         hash: route.hash,
         slot: route.slot,
-        preferred: route
-            .preferred
-            .and_then(|index| brokers.id(index))
-            .map(str::to_owned),
+        preferred: route.preferred.and_then(|index| brokers.id(index)).map(str::to_owned),
         alternate_index: route.alternate,
     })
 }

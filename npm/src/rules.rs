@@ -58,9 +58,7 @@ pub fn choose(
         }
         for (member, field) in node.members() {
             let (rule, value) = (member.key.as_str(), field.json);
-            let value = value
-                .as_str()
-                .map_or_else(|| value.to_text(), str::to_owned);
+            let value = value.as_str().map_or_else(|| value.to_text(), str::to_owned);
             match design.set(rule, &value) {
                 Ok(()) => remarks.extend(design.unchanged_remark(start, rule)),
                 Err(problem) => field.report(problem),

@@ -24,10 +24,7 @@ use crate::progress;
 /// `file` labels the reports. A trace can have hundreds of thousands of lines, so the JSON includes
 /// it only if `with_trace` is set, and the text form is built only if `with_lines` is. Only `with_impact` simulates on
 /// after the last step. The JSON has the answer if `answer_language` is given, and the trace then ends where the answer does.
-#[expect(
-    clippy::too_many_arguments,
-    reason = "they are the options of the JavaScript function"
-)]
+#[expect(clippy::too_many_arguments, reason = "they are the options of the JavaScript function")]
 #[wasm_bindgen(js_name = playScenario)]
 pub fn play_scenario(
     text: &str,
@@ -51,10 +48,7 @@ pub fn play_scenario(
         Some(last) => RunImpact::of(last),
         None => RunImpact::default(),
     };
-    let impact = Impact {
-        no_failover,
-        impact,
-    };
+    let impact = Impact { no_failover, impact };
     let answer = answer_language.map(|language| {
         let run = ScenarioAnswer::of_run(&scenario, seed, &report, last);
         if let Some(last) = traced {
@@ -89,16 +83,10 @@ pub fn answer_scenario(
     let run = ScenarioAnswer::of_run(&scenario, seed, &report, last);
     let phases = run.phases().into_iter();
     let phases = phases.map(|(at, text)| [Clock::Tenths.format(at), text.text_in(locale())]);
-    let (phases, report) = (
-        Vec::from_iter(phases),
-        RunResult::new(&report, file.as_deref(), String::new()),
-    );
+    let (phases, report) =
+        (Vec::from_iter(phases), RunResult::new(&report, file.as_deref(), String::new()));
     let answer = answer(run.answer, language);
-    Ok(vec![
-        to_js(&report)?,
-        to_js(&phases)?,
-        Output::new(&answer, &answer, Vec::new())?.into(),
-    ])
+    Ok(vec![to_js(&report)?, to_js(&phases)?, Output::new(&answer, &answer, Vec::new())?.into()])
 }
 
 /// The answer to a comparison of both systems.
@@ -125,11 +113,8 @@ fn run(
 }
 
 fn parse(text: &str, snapshot: Vec<JsFile>) -> Result<Scenario, JsValue> {
-    let options = ParseOptions {
-        file_stem: None,
-        snapshot: &contents(snapshot),
-        allow_placeholders: false,
-    };
+    let options =
+        ParseOptions { file_stem: None, snapshot: &contents(snapshot), allow_placeholders: false };
     scenario::parse_with(text, options).map_err(in_argument("scenario"))
 }
 
@@ -137,11 +122,7 @@ fn parse(text: &str, snapshot: Vec<JsFile>) -> Result<Scenario, JsValue> {
 #[wasm_bindgen(js_name = recordScenario)]
 pub fn record_scenario(text: &str, all: bool, snapshot: Vec<JsFile>) -> Result<String, JsValue> {
     let snapshot = contents(snapshot);
-    let options = ParseOptions {
-        file_stem: None,
-        snapshot: &snapshot,
-        allow_placeholders: true,
-    };
+    let options = ParseOptions { file_stem: None, snapshot: &snapshot, allow_placeholders: true };
     scenario::record(text, all, options).map_err(in_argument("scenario"))
 }
 
@@ -162,9 +143,7 @@ pub fn run_total(all: u32, failed: u32) -> String {
 /// Validates a scenario without running it or reading its snapshot.
 #[wasm_bindgen(js_name = checkScenario)]
 pub fn check_scenario(text: &str) -> Result<(), JsValue> {
-    scenario::parse(text)
-        .map(drop)
-        .map_err(in_argument("scenario"))
+    scenario::parse(text).map(drop).map_err(in_argument("scenario"))
 }
 
 #[derive(Serialize)]

@@ -43,10 +43,7 @@ impl VolumeReader {
         } else {
             self.scratch.get(..bytes).unwrap_or_default().to_vec()
         };
-        self.add(File {
-            modified_ms,
-            ..File::from_bytes(path, content, locale())
-        });
+        self.add(File { modified_ms, ..File::from_bytes(path, content, locale()) });
     }
 
     /// Adds the files of an archive, or a lone assignment.json.
@@ -76,9 +73,7 @@ impl VolumeReader {
             .require_known_format()
             .map_err(|error| ThrownError::new("", error).in_file(name))?;
         reserve(self.files * BYTES_PER_FILE / 4);
-        Ok(Snapshot(orrery::Snapshot::of_volume(
-            self.reader.finish_copy(locale()),
-        )))
+        Ok(Snapshot(orrery::Snapshot::of_volume(self.reader.finish_copy(locale()))))
     }
 
     fn add(&mut self, file: File) {
@@ -146,8 +141,7 @@ impl Snapshot {
     #[wasm_bindgen(js_name = isDamaged)]
     #[must_use]
     pub fn is_damaged(&self) -> bool {
-        self.volume()
-            .is_some_and(|volume| volume.gaps().iter().any(Gap::is_damage))
+        self.volume().is_some_and(|volume| volume.gaps().iter().any(Gap::is_damage))
     }
 
     /// Whether it has offsets files and nothing else.
@@ -160,9 +154,7 @@ impl Snapshot {
     /// Throws unless brokers would accept a volume's assignment.json.
     #[wasm_bindgen(js_name = requireAccepted)]
     pub fn require_accepted(&self) -> Result<(), JsValue> {
-        self.volume().map_or(Ok(()), |volume| {
-            accepted_assignment(volume, "assignment").map(drop)
-        })
+        self.volume().map_or(Ok(()), |volume| accepted_assignment(volume, "assignment").map(drop))
     }
 }
 

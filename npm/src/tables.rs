@@ -24,10 +24,7 @@ impl Snapshot {
     }
 
     pub fn tables(&self) -> Result<&Tables, JsValue> {
-        self.0
-            .evidence()
-            .tables()
-            .ok_or_else(|| "the snapshot has no tables".into())
+        self.0.evidence().tables().ok_or_else(|| "the snapshot has no tables".into())
     }
 }
 
@@ -80,11 +77,7 @@ impl Snapshot {
         if redact {
             input.notes.iter_mut().for_each(hide_names);
         }
-        to_js(&(
-            input.group.to_json().to_text(),
-            input.assignor,
-            texts(&input.notes),
-        ))
+        to_js(&(input.group.to_json().to_text(), input.assignor, texts(&input.notes)))
     }
 }
 
@@ -105,10 +98,7 @@ pub fn is_table_name(path: &str) -> bool {
 /// Whether the tables at these paths, in a folder and its subfolders, are one set.
 #[wasm_bindgen(js_name = isOneSet)]
 #[must_use]
-#[expect(
-    clippy::needless_pass_by_value,
-    reason = "wasm-bindgen passes a list by value"
-)]
+#[expect(clippy::needless_pass_by_value, reason = "wasm-bindgen passes a list by value")]
 pub fn is_one_set(paths: Vec<String>) -> bool {
     input::is_one_set(paths.iter().map(String::as_str))
 }

@@ -25,11 +25,7 @@ pub fn duplicate_member(group: &Group) -> Option<(usize, Message)> {
 pub fn unknown_topics(group: &Group) -> Vec<Message> {
     let mut subscribers = BTreeMap::new();
     for member in &group.members {
-        for topic in member
-            .topics
-            .iter()
-            .filter(|topic| !group.topics.contains_key(*topic))
-        {
+        for topic in member.topics.iter().filter(|topic| !group.topics.contains_key(*topic)) {
             subscribers.entry(&**topic).or_insert(&*member.id);
         }
     }
@@ -37,16 +33,9 @@ pub fn unknown_topics(group: &Group) -> Vec<Message> {
         Message::new(keys::ASSIGN_UNKNOWN_TOPIC)
             .with("member", member)
             .with("topic", topic)
-            .with(
-                "hint",
-                names::hint(topic, group.topics.keys().map(|name| &**name)),
-            )
+            .with("hint", names::hint(topic, group.topics.keys().map(|name| &**name)))
     };
-    subscribers
-        .into_iter()
-        .take(UNKNOWN_TOPICS_SHOWN)
-        .map(warning)
-        .collect()
+    subscribers.into_iter().take(UNKNOWN_TOPICS_SHOWN).map(warning).collect()
 }
 
 const UNKNOWN_TOPICS_SHOWN: usize = 20;

@@ -61,11 +61,7 @@ pub fn in_file(file: &OffsetsFile) -> impl Iterator<Item = ((Arc<str>, i32), i64
 #[must_use]
 pub fn stored_offsets(simulation: &Simulation, group: &str) -> Option<BTreeMap<String, i64>> {
     let Ok(kaas) = simulation.system().kaas() else {
-        let offsets = simulation
-            .cluster()
-            .resident_group(group)?
-            .offsets()
-            .into_iter();
+        let offsets = simulation.cluster().resident_group(group)?.offsets().into_iter();
         return Some(
             offsets
                 .filter_map(|at| Some((format!("{}/{}", at.topic, at.partition), at.offset?)))
@@ -74,9 +70,5 @@ pub fn stored_offsets(simulation: &Simulation, group: &str) -> Option<BTreeMap<S
     };
     let file = kaas.offsets_file(group).transpose().ok()?;
     let offsets = file.into_iter().flat_map(|file| file.offsets);
-    Some(
-        offsets
-            .map(|committed| (committed.key, committed.offset))
-            .collect(),
-    )
+    Some(offsets.map(|committed| (committed.key, committed.offset)).collect())
 }

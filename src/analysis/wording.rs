@@ -25,8 +25,7 @@ pub(crate) fn age(ms: u64) -> Vec<Message> {
 /// A time in RFC 3339, in whole seconds.
 pub fn utc_time(unix_ms: i64) -> Option<String> {
     let time = time::UtcDateTime::from_unix_timestamp(unix_ms.div_euclid(1_000)).ok()?;
-    time.format(&time::format_description::well_known::Rfc3339)
-        .ok()
+    time.format(&time::format_description::well_known::Rfc3339).ok()
 }
 
 /// Joins the first few items with commas.
@@ -49,10 +48,7 @@ const ITEMS_SHOWN: usize = 8;
 /// POSIX quoting would leave control characters in the command, where a terminal acts on them.
 #[must_use]
 pub fn shell_word(prefix: &str, text: &str) -> String {
-    if text
-        .chars()
-        .all(|ch| ch.is_ascii_alphanumeric() || "-_./ ".contains(ch))
-    {
+    if text.chars().all(|ch| ch.is_ascii_alphanumeric() || "-_./ ".contains(ch)) {
         return format!("\"{prefix}{text}\"");
     }
     let mut word = match prefix {

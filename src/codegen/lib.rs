@@ -1,10 +1,7 @@
 //! What the build scripts share: checks of the Fluent catalogues, and a Rust constant for each message.
 //!
 //! It runs only at build time, and is the only crate in `src/` that reads or writes files.
-#![allow(
-    clippy::disallowed_methods,
-    reason = "a build script reads and writes files"
-)]
+#![allow(clippy::disallowed_methods, reason = "a build script reads and writes files")]
 
 use std::collections::BTreeMap;
 use std::error::Error;
@@ -59,10 +56,7 @@ pub fn messages() -> Result<()> {
         }}
         {keys}"
     );
-    Ok(fs::write(
-        Path::new(&env::var("OUT_DIR")?).join("keys.rs"),
-        source,
-    )?)
+    Ok(fs::write(Path::new(&env::var("OUT_DIR")?).join("keys.rs"), source)?)
 }
 
 /// The message ids of a Fluent file. Those with the comment `# shared` are also for other crates.
@@ -119,9 +113,7 @@ pub fn parse_ids(source: &str) -> Result<Ids, String> {
                 "message {id} must have a value and no attributes, or an action and other parts of {PARTS:?} in that order"
             ));
         }
-        let is_shared = message
-            .comment
-            .is_some_and(|comment| comment.content == ["shared"]);
+        let is_shared = message.comment.is_some_and(|comment| comment.content == ["shared"]);
         if ids.insert(id.to_owned(), is_shared).is_some() {
             return Err(format!("duplicate message {id}"));
         }
@@ -136,10 +128,7 @@ pub fn constants(ids: &Ids, key: impl Fn(&str) -> String) -> String {
     let constants = ids.iter().map(|(id, is_shared)| {
         let name = id.to_uppercase().replace('-', "_");
         let visibility = if *is_shared { "pub" } else { "pub(crate)" };
-        format!(
-            "/// `{id}`\n{visibility} const {name}: Key = {};\n",
-            key(id)
-        )
+        format!("/// `{id}`\n{visibility} const {name}: Key = {};\n", key(id))
     });
     constants.collect()
 }

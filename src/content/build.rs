@@ -1,8 +1,5 @@
 //! Checks and embeds the crate's messages, and packs the lessons and the example scenarios.
-#![allow(
-    clippy::disallowed_methods,
-    reason = "a build script reads and writes files"
-)]
+#![allow(clippy::disallowed_methods, reason = "a build script reads and writes files")]
 
 use std::io::Write as _;
 use std::path::Path;
@@ -22,11 +19,7 @@ fn main() -> Result<()> {
     }
     lessons.sort_by_key(|name| format!("{name}.json"));
     pack("lessons", "lessons", lessons.iter().map(String::as_str))?;
-    pack(
-        "examples",
-        "../../tests",
-        include_str!("examples.txt").lines(),
-    )
+    pack("examples", "../../tests", include_str!("examples.txt").lines())
 }
 
 /// Compresses the named JSON files of a directory into one, which is a tenth of their size. Each has its name on a

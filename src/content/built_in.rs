@@ -49,9 +49,9 @@ impl BuiltIn {
     #[must_use]
     pub fn title(self, locale: Locale) -> String {
         match self {
-            Self::File(name, _) => Message::new(keys::BUILT_IN_TITLE)
-                .with("name", name)
-                .text_in(locale),
+            Self::File(name, _) => {
+                Message::new(keys::BUILT_IN_TITLE).with("name", name).text_in(locale)
+            }
             Self::Lesson(lesson) => lesson.title.get(locale).to_owned(),
         }
     }
@@ -59,9 +59,7 @@ impl BuiltIn {
     /// The next one of the design or of the course. The path for on-call engineers ends with its last lesson.
     #[must_use]
     pub fn next(self) -> Option<Self> {
-        let next = Self::all()
-            .skip_while(|each| each.name() != self.name())
-            .nth(1)?;
+        let next = Self::all().skip_while(|each| each.name() != self.name()).nth(1)?;
         let last = Chapter::on_call().lessons.pop();
         let is_last = self.name() == TOUR || last.is_some_and(|last| last.name == self.name());
         let is_same_series =

@@ -82,23 +82,15 @@ pub enum Verdict {
 
 impl Verdict {
     /// All verdicts, in display order.
-    pub const ALL: [Self; 4] = [
-        Self::Holds,
-        Self::Conditional,
-        Self::False,
-        Self::NotModelled,
-    ];
+    pub const ALL: [Self; 4] = [Self::Holds, Self::Conditional, Self::False, Self::NotModelled];
 }
 
 impl Claim {
     /// Returns the distinct paragraph numbers as a list such as `2, 5, 31`.
     #[must_use]
     pub fn paragraphs(&self) -> String {
-        let mut numbers: Vec<String> = self
-            .sentences
-            .iter()
-            .map(|sentence| sentence.paragraph.to_string())
-            .collect();
+        let mut numbers: Vec<String> =
+            self.sentences.iter().map(|sentence| sentence.paragraph.to_string()).collect();
         numbers.dedup();
         numbers.join(", ")
     }
@@ -169,9 +161,7 @@ impl StoredClaim {
             says: self.says,
             verdict,
             why: self.why,
-            evidence: side(self.supporting, true)
-                .chain(side(self.opposing, false))
-                .collect(),
+            evidence: side(self.supporting, true).chain(side(self.opposing, false)).collect(),
         }
     }
 }

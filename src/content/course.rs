@@ -119,10 +119,7 @@ impl Chapter {
     pub fn all() -> [Self; 5] {
         let [basics, incidents, kaas, history] = Section::ALL.map(|section| Self {
             section: Some(section),
-            lessons: section
-                .lessons()
-                .filter(|lesson| !ON_CALL.contains(&&*lesson.name))
-                .collect(),
+            lessons: section.lessons().filter(|lesson| !ON_CALL.contains(&&*lesson.name)).collect(),
         });
         [Self::on_call(), basics, incidents, kaas, history]
     }
@@ -132,16 +129,13 @@ impl Chapter {
         let lessons = Section::Kaas.lessons();
         Self {
             section: None,
-            lessons: lessons
-                .filter(|lesson| ON_CALL.contains(&&*lesson.name))
-                .collect(),
+            lessons: lessons.filter(|lesson| ON_CALL.contains(&&*lesson.name)).collect(),
         }
     }
 
     #[must_use]
     pub fn title(&self) -> Message {
-        self.section
-            .map_or(keys::COURSE_ON_CALL.into(), Section::title)
+        self.section.map_or(keys::COURSE_ON_CALL.into(), Section::title)
     }
 
     /// An estimate, to the nearest five.
@@ -162,7 +156,5 @@ impl Chapter {
 
 /// All lessons in the order of the course.
 pub fn course() -> impl Iterator<Item = &'static Lesson> {
-    Chapter::all()
-        .into_iter()
-        .flat_map(|chapter| chapter.lessons)
+    Chapter::all().into_iter().flat_map(|chapter| chapter.lessons)
 }

@@ -120,12 +120,7 @@ impl InvariantCheck {
         };
         limits::within("events", depth.into(), DEPTH_MAX)?;
         // The defaults of `kaas-orrery explore`, so that users can repeat the search.
-        let bounds = Bounds {
-            brokers: 3,
-            groups: 2,
-            depth,
-            states: 5_000_000,
-        };
+        let bounds = Bounds { brokers: 3, groups: 2, depth, states: 5_000_000 };
         let head = scenario::scenario_from_head(json!({"rules": self.rules}).into())?;
         let mut explorer = Explorer::new(bounds, head.design())?;
         explorer.search(bounds.states);
@@ -182,9 +177,7 @@ impl TryFrom<CheckFields> for Check {
             }));
         }
         Ok(Self::Movement(MovementCheck {
-            groups: fields
-                .groups
-                .ok_or("missing field `scenario`, `invariant` or `groups`")?,
+            groups: fields.groups.ok_or("missing field `scenario`, `invariant` or `groups`")?,
             before: fields.before.ok_or("missing field `before`")?,
             after: fields.after.ok_or("missing field `after`")?,
             moved: fields.moved.ok_or("missing field `moved`")?,

@@ -24,11 +24,7 @@ pub fn lessons() -> &'static [Lesson] {
     static LESSONS: LazyLock<Vec<Lesson>> = LazyLock::new(|| {
         let files = unpacked(include_bytes!(concat!(env!("OUT_DIR"), "/lessons.deflate")));
         load(
-            &Vec::from_iter(
-                files
-                    .iter()
-                    .map(|(name, text)| (name.as_str(), text.as_str())),
-            ),
+            &Vec::from_iter(files.iter().map(|(name, text)| (name.as_str(), text.as_str()))),
             Lesson::parse,
         )
     });
@@ -103,10 +99,7 @@ impl Lesson {
     ) -> Vec<orrery_analysis::answer::Step> {
         let problem = registry::harms().find(|one| Some(one.name) == self.repair.as_deref());
         let own = || remedies::of_lesson(&self.name).map(|remedy| remedy.steps(only));
-        problem
-            .map(Kind::step_templates)
-            .or_else(own)
-            .unwrap_or_default()
+        problem.map(Kind::step_templates).or_else(own).unwrap_or_default()
     }
 
     /// Runs the scenario and returns the index of the correct answer, if any is correct.
@@ -128,34 +121,17 @@ impl Lesson {
     /// The scenario is invalid.
     pub fn walkthrough(&self) -> Result<Scenario, ScenarioError> {
         let mut file = self.scenario.clone();
-        let answers = self
-            .answers
-            .iter()
-            .map(|answer| json!({"text": answer.text, "expect": answer.expect}));
+        let answers =
+            self.answers.iter().map(|answer| json!({"text": answer.text, "expect": answer.expect}));
         let answers = Value::Array(answers.collect());
-        for step in file
-            .get_mut("walkthrough")
-            .and_then(Value::as_array_mut)
-            .into_iter()
-            .flatten()
+        for step in file.get_mut("walkthrough").and_then(Value::as_array_mut).into_iter().flatten()
         {
-            step.get_mut("answers")
-                .into_iter()
-                .for_each(|own| own.clone_from(&answers));
+            step.get_mut("answers").into_iter().for_each(|own| own.clone_from(&answers));
         }
         let mut scenario = scenario::checked(&file.into(), ParseOptions::default())?;
-        let shown = scenario
-            .walkthrough()
-            .into_iter()
-            .filter_map(|step| step.at);
-        let checked = self
-            .answers
-            .iter()
-            .filter_map(|answer| answer.expect.get("at")?.as_u64());
-        let end = shown
-            .chain(checked)
-            .chain(scenario.steps.last().map(|step| step.at))
-            .max();
+        let shown = scenario.walkthrough().into_iter().filter_map(|step| step.at);
+        let checked = self.answers.iter().filter_map(|answer| answer.expect.get("at")?.as_u64());
+        let end = shown.chain(checked).chain(scenario.steps.last().map(|step| step.at)).max();
         scenario.steps.push(Step::wait_until(end.unwrap_or(0))?);
         Ok(scenario)
     }
@@ -168,19 +144,15 @@ impl Lesson {
             Playback::new(scenario, end).ok()
         });
         let answers = played.iter().flat_map(|playback| {
-            playback
-                .scenario()
-                .walkthrough()
-                .into_iter()
-                .filter_map(|step| {
-                    let answer =
-                        Check::in_caption(step.text.get(locale))?.answer(playback, step.at?)?;
-                    let title = step
-                        .title
-                        .get(locale)
-                        .replace("{group}", step.group.as_deref().unwrap_or_default());
-                    Some((title, answer))
-                })
+            playback.scenario().walkthrough().into_iter().filter_map(|step| {
+                let answer =
+                    Check::in_caption(step.text.get(locale))?.answer(playback, step.at?)?;
+                let title = step
+                    .title
+                    .get(locale)
+                    .replace("{group}", step.group.as_deref().unwrap_or_default());
+                Some((title, answer))
+            })
         });
         answers.collect()
     }
@@ -194,11 +166,8 @@ impl Lesson {
 
         let steps = self.scenario.get("walkthrough").and_then(Value::as_array);
         let seconds = |step: &Value| {
-            let [title, text] = ["/title/en", "/text/en"].map(|path| {
-                step.pointer(path)
-                    .and_then(Value::as_str)
-                    .unwrap_or_default()
-            });
+            let [title, text] = ["/title/en", "/text/en"]
+                .map(|path| step.pointer(path).and_then(Value::as_str).unwrap_or_default());
             let words = title.split(' ').count() + text.split(' ').count();
             words * 60 / WORDS_PER_MINUTE
                 + Check::in_caption(text).map_or(FIGURE_SECONDS, |_| ANSWER_SECONDS)
@@ -215,19 +184,13 @@ impl Lesson {
         let steps = lesson.steps(None);
         if !steps.is_empty() {
             let text = |locale| paragraphs(&steps, locale).join(" ");
-            lesson.remedy = Translated {
-                en: text(Locale::English),
-                zh: text(Locale::Chinese),
-            };
+            lesson.remedy = Translated { en: text(Locale::English), zh: text(Locale::Chinese) };
         } else if lesson.repair.is_some() {
             return Err("`repair` is no declared problem".into());
         }
         for answer in &mut lesson.answers {
             answer.scenario = lesson.scenario.clone();
-            answer
-                .scenario
-                .as_object_mut()
-                .and_then(|head| head.shift_remove("walkthrough"));
+            answer.scenario.as_object_mut().and_then(|head| head.shift_remove("walkthrough"));
             answer
                 .scenario
                 .get_mut("steps")

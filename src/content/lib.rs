@@ -57,10 +57,7 @@ impl Translated {
 }
 
 /// Parses embedded files, given as name and text.
-#[expect(
-    clippy::panic,
-    reason = "the files are constants, and the tests parse all of them"
-)]
+#[expect(clippy::panic, reason = "the files are constants, and the tests parse all of them")]
 fn load<T, E: std::fmt::Display>(
     files: &[(&str, &str)],
     parse: fn(&str) -> Result<T, E>,
@@ -76,9 +73,7 @@ fn unpacked(packed: &[u8]) -> Vec<(String, String)> {
     let text =
         std::io::read_to_string(flate2::read::DeflateDecoder::new(packed)).unwrap_or_default();
     let files = text.split('\0').filter_map(|file| file.split_once('\n'));
-    files
-        .map(|(name, text)| (name.to_owned(), text.to_owned()))
-        .collect()
+    files.map(|(name, text)| (name.to_owned(), text.to_owned())).collect()
 }
 
 /// Embeds the named JSON files of a directory as pairs of name and text.

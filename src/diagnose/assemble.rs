@@ -53,12 +53,8 @@ pub(super) fn investigate(inputs: &Inputs, options: Options, is_drawn: bool) -> 
     let of_clients = entries.iter().filter(|entry| !entry.is_from_broker());
     let mut clients = of_clients.filter_map(|entry| entry.client);
     let mut investigation = Investigation {
-        client: clients
-            .next()
-            .filter(|first| clients.all(|other| other == *first)),
-        longest_wait_ms: groups
-            .values()
-            .fold(0, |ms, group| ms.max(group.longest_wait_ms)),
+        client: clients.next().filter(|first| clients.all(|other| other == *first)),
+        longest_wait_ms: groups.values().fold(0, |ms, group| ms.max(group.longest_wait_ms)),
         status: Status::Unrecognized,
         headline: Headline::Unrecognized,
         causes,
@@ -68,10 +64,7 @@ pub(super) fn investigate(inputs: &Inputs, options: Options, is_drawn: bool) -> 
         seen: Costs::default(),
         target: snapshots.target(names),
         volumes: SnapshotAnswers::new(snapshots.answers(names), names.redacts),
-        groups: groups
-            .keys()
-            .filter_map(|id| names.optional(Field::Group, *id))
-            .collect(),
+        groups: groups.keys().filter_map(|id| names.optional(Field::Group, *id)).collect(),
         files: (0..)
             .zip(&inputs.files)
             .map(|(index, file)| FileSummary {
@@ -111,9 +104,7 @@ pub(super) fn investigate(inputs: &Inputs, options: Options, is_drawn: bool) -> 
     });
     let others = remarks::of_tallies(others, RemarkKind::Foreign, names);
     if !others.is_empty() {
-        investigation
-            .notes
-            .push(Note::ForeignLines(inputs.foreign_lines));
+        investigation.notes.push(Note::ForeignLines(inputs.foreign_lines));
     }
     investigation.remarks.extend(others);
     for ((group, finding), found) in findings.iter().zip(&mut investigation.causes) {
@@ -149,10 +140,7 @@ pub(super) fn judged<'a>(
 
 /// The lines of a template count for the file that has the first of them.
 fn lasting_lines(inputs: &Inputs, file: u32) -> u64 {
-    let tallies = inputs
-        .store
-        .lasting_lines()
-        .filter(|tally| tally.example.file == file);
+    let tallies = inputs.store.lasting_lines().filter(|tally| tally.example.file == file);
     tallies.map(|tally| tally.count).sum()
 }
 
@@ -165,10 +153,7 @@ pub(super) fn cluster<'a>(inputs: &'a Inputs, entries: &[Entry<'a>]) -> Cluster<
     }
     Cluster {
         index: Index::new(
-            entries
-                .iter()
-                .filter(|entry| entry.group.is_none() && entry.is_from_broker())
-                .copied(),
+            entries.iter().filter(|entry| entry.group.is_none() && entry.is_from_broker()).copied(),
         ),
         settings,
         offset_keepers: &inputs.offset_keepers,
@@ -195,13 +180,8 @@ pub(super) fn cluster<'a>(inputs: &'a Inputs, entries: &[Entry<'a>]) -> Cluster<
 
 /// A line without a time may belong to any time.
 fn outages(inputs: &Inputs, entries: &[Entry<'_>]) -> BTreeMap<u32, [i64; 2]> {
-    let judged = entries
-        .iter()
-        .map(|entry| (entry.event, entry.record_time.map(|time| [time; 2])));
-    let others = inputs
-        .store
-        .foreign_lines()
-        .map(|tally| (&tally.example, tally.span));
+    let judged = entries.iter().map(|entry| (entry.event, entry.record_time.map(|time| [time; 2])));
+    let others = inputs.store.foreign_lines().map(|tally| (&tally.example, tally.span));
     let mut outages = BTreeMap::new();
     for (line, span) in judged.chain(others) {
         if line.fault == Some(Fault::Outage) {
@@ -224,14 +204,8 @@ fn split<'a>(
     }
     let named: Vec<_> = groups.keys().flatten().copied().take(2).collect();
     let only_group = named.first().copied().filter(|_| named.len() == 1);
-    for settings in inputs
-        .store
-        .settings()
-        .filter(|settings| settings.is_of_consumer())
-    {
-        let id = settings
-            .get(Setting::Group)
-            .or(only_group.filter(|_| !settings.is_dump));
+    for settings in inputs.store.settings().filter(|settings| settings.is_of_consumer()) {
+        let id = settings.get(Setting::Group).or(only_group.filter(|_| !settings.is_dump));
         groups.entry(id).or_default().settings.push(settings);
     }
     for id in snapshots.failing_groups().take(GROUPS_MAX) {
@@ -247,10 +221,7 @@ fn share_partition_faults<'a>(groups: &mut Groups<'a>, cluster: &Cluster<'a>) {
         .and_then(NonZeroU32::new)
         .unwrap_or(OFFSETS_PARTITIONS);
     let mut faults = BTreeMap::<_, Vec<Entry<'a>>>::new();
-    let unnamed = groups
-        .get(&None)
-        .into_iter()
-        .flat_map(|group| &group.entries);
+    let unnamed = groups.get(&None).into_iter().flat_map(|group| &group.entries);
     for fault in unnamed.filter(|entry| rules::is_partition_fault(entry)) {
         let kept = faults.entry(fault.number(Field::Partition)).or_default();
         kept.truncate(LINES_MAX - 1);
@@ -273,10 +244,8 @@ fn share_partition_faults<'a>(groups: &mut Groups<'a>, cluster: &Cluster<'a>) {
 
 /// A fault of a broker needs no entry of its own once it is reported for a named group.
 fn drop_repeats_without_group(groups: &mut Groups<'_>) {
-    let named = groups
-        .values()
-        .filter(|group| group.id.is_some())
-        .flat_map(|group| &group.findings);
+    let named =
+        groups.values().filter(|group| group.id.is_some()).flat_map(|group| &group.findings);
     let causes: BTreeSet<_> = named
         .filter(|finding| finding.affects_whole_group())
         .map(|finding| finding.cause)
@@ -300,21 +269,14 @@ fn drop_repeats_without_group(groups: &mut Groups<'_>) {
     let Some(unnamed) = groups.get_mut(&None) else {
         return;
     };
-    unnamed
-        .findings
-        .retain(|finding| !causes.contains(&finding.cause) && !is_repeat(finding));
+    unnamed.findings.retain(|finding| !causes.contains(&finding.cause) && !is_repeat(finding));
     if causes.contains(&Cause::CoordinatorMoved) {
         unnamed.withdraw(Unexplained::BrokerLost, Signal::BrokerSetChanged);
     }
 }
 
 fn occurrences(finding: &Finding<'_>) -> u64 {
-    finding
-        .evidence
-        .iter()
-        .map(|entry| entry.count)
-        .sum::<u64>()
-        + u64_of(finding.quotes.len())
+    finding.evidence.iter().map(|entry| entry.count).sum::<u64>() + u64_of(finding.quotes.len())
 }
 
 fn ranked<'g, 'a>(groups: &'g Groups<'a>) -> Vec<(&'g Group<'a>, &'g Finding<'a>)> {
@@ -323,11 +285,7 @@ fn ranked<'g, 'a>(groups: &'g Groups<'a>) -> Vec<(&'g Group<'a>, &'g Finding<'a>
         .flat_map(|group| group.findings.iter().map(move |finding| (group, finding)))
         .collect();
     findings.sort_by_cached_key(|(group, finding)| {
-        (
-            finding.rank(),
-            group.id.is_none(),
-            Reverse(occurrences(finding)),
-        )
+        (finding.rank(), group.id.is_none(), Reverse(occurrences(finding)))
     });
     findings
 }
@@ -345,23 +303,12 @@ fn causes<'a>(
             .map(|entry| timeline_entry(Role::Cause, entry, names))
             .collect();
         let mut evidence: Vec<_> = events.iter().map(|event| event.line.clone()).collect();
-        evidence.extend(
-            finding
-                .quotes
-                .iter()
-                .take(LINES_MAX)
-                .map(|quote| names.quote(*quote)),
-        );
+        evidence.extend(finding.quotes.iter().take(LINES_MAX).map(|quote| names.quote(*quote)));
         let (reset_topic, reset_partitions) = finding.lost_positions().unzip();
         let mut facts = facts::collect(finding, reset_topic, group, cluster, names);
-        facts.members = facts.members.or_else(|| {
-            snapshots
-                .tables
-                .as_ref()?
-                .groups
-                .get(group.id?)?
-                .member_count()
-        });
+        facts.members = facts
+            .members
+            .or_else(|| snapshots.tables.as_ref()?.groups.get(group.id?)?.member_count());
         let diagnosis = Diagnosis {
             group_id: names.optional(Field::Group, group.id),
             cause: finding.cause,
@@ -371,9 +318,7 @@ fn causes<'a>(
             occurrences: occurrences(finding),
             evidence,
             events,
-            consequences: select(&finding.consequences, 1)
-                .map(|entry| names.line(entry))
-                .collect(),
+            consequences: select(&finding.consequences, 1).map(|entry| names.line(entry)).collect(),
             fetch: (finding.confidence != Confidence::High).then(|| {
                 match finding.case.and_then(|case| case.confirmation) {
                     Some(key) => about(key, &facts, &target),
@@ -392,19 +337,14 @@ fn causes<'a>(
             controller: controller_of(finding, cluster).filter(|_| !names.redacts),
             has_recovered: has_recovered(finding, group),
             is_redacted: names.redacts,
-            volume: finding
-                .quotes
-                .iter()
-                .find_map(|quote| snapshots.file_of(quote)),
-            failed_record: finding
-                .failed_record()
-                .and_then(|(topic, partition, offset)| {
-                    Some(FailedRecord {
-                        topic: names.optional(Field::Topic, Some(topic))?,
-                        partition,
-                        offset,
-                    })
-                }),
+            volume: finding.quotes.iter().find_map(|quote| snapshots.file_of(quote)),
+            failed_record: finding.failed_record().and_then(|(topic, partition, offset)| {
+                Some(FailedRecord {
+                    topic: names.optional(Field::Topic, Some(topic))?,
+                    partition,
+                    offset,
+                })
+            }),
             setting: (finding.evidence.iter())
                 .find_map(|line| line.get(Field::Setting).map(str::to_owned))
                 .filter(|_| !names.redacts),
@@ -434,13 +374,7 @@ fn controller_of(finding: &Finding<'_>, cluster: &Cluster<'_>) -> Option<String>
 fn select<'e, 'a>(entries: &'e [Entry<'a>], repeats: usize) -> impl Iterator<Item = &'e Entry<'a>> {
     let mut seen = BTreeMap::new();
     let numbered = entries.iter().map(|entry| {
-        (
-            *seen
-                .entry(entry.pattern.text)
-                .and_modify(|count| *count += 1)
-                .or_insert(0),
-            entry,
-        )
+        (*seen.entry(entry.pattern.text).and_modify(|count| *count += 1).or_insert(0), entry)
     });
     let mut selected: Vec<_> = numbered.filter(|(repeat, _)| *repeat < repeats).collect();
     selected.sort_by_key(|(repeat, entry)| (*repeat, entry.id));
@@ -456,17 +390,12 @@ fn folded_timeline(
 ) -> Vec<TimelineEntry> {
     let mut rows: Vec<_> = groups.values().flat_map(fold).collect();
     if rows.len() > TIMELINE_MAX {
-        notes.push(Note::TimelineCut {
-            shown: u64_of(TIMELINE_MAX),
-            events: u64_of(rows.len()),
-        });
+        notes.push(Note::TimelineCut { shown: u64_of(TIMELINE_MAX), events: u64_of(rows.len()) });
         rows.sort_by_key(|(role, entry)| (*role, entry.id));
         rows.truncate(TIMELINE_MAX);
     }
     rows.sort_by_key(|(_, entry)| entry.id);
-    rows.iter()
-        .map(|(role, entry)| timeline_entry(*role, entry, names))
-        .collect()
+    rows.iter().map(|(role, entry)| timeline_entry(*role, entry, names)).collect()
 }
 
 fn timeline_entry(role: Role, entry: &Entry<'_>, names: &mut Names<'_>) -> TimelineEntry {
@@ -490,9 +419,7 @@ fn timeline_entry(role: Role, entry: &Entry<'_>, names: &mut Names<'_>) -> Timel
 fn consumer(entry: &Entry<'_>, names: &mut Names<'_>) -> Option<String> {
     let client = entry.get(Field::Client);
     let name = client.or_else(|| client_of(entry.member?)).or(entry.member);
-    names
-        .optional(Field::Member, name)
-        .or_else(|| (!entry.is_from_broker()).then(String::new))
+    names.optional(Field::Member, name).or_else(|| (!entry.is_from_broker()).then(String::new))
 }
 
 /// The group's events without details of normal operation, and with repeats added to the first.
@@ -528,19 +455,11 @@ fn fold<'a>(group: &Group<'a>) -> Vec<(Role, Entry<'a>)> {
             entry.node(),
             entry.get(Field::Generation),
         );
-        let repeated = latest
-            .get(&key)
-            .filter(|(_, at)| entry.at - at <= REPEAT_MS);
+        let repeated = latest.get(&key).filter(|(_, at)| entry.at - at <= REPEAT_MS);
         let index = repeated.map_or(rows.len(), |(index, _)| *index);
         match rows.get_mut(index) {
             Some((_, first)) => first.count += entry.count,
-            None => rows.push((
-                role,
-                Entry {
-                    group: group.id,
-                    ..*entry
-                },
-            )),
+            None => rows.push((role, Entry { group: group.id, ..*entry })),
         }
         latest.insert(key, (index, entry.at));
     }

@@ -74,10 +74,7 @@ impl<'a> Finding<'a> {
     }
 
     pub fn of_case(case: &'static Case, confidence: Confidence, evidence: Vec<Entry<'a>>) -> Self {
-        Self {
-            case: Some(case),
-            ..Self::new(case.cause, confidence, case.summary, evidence)
-        }
+        Self { case: Some(case), ..Self::new(case.cause, confidence, case.summary, evidence) }
     }
 
     pub fn rivalled_by(self, rivals: &'static [Cause]) -> Self {
@@ -85,17 +82,11 @@ impl<'a> Finding<'a> {
     }
 
     pub fn detailed(self, detail: impl Into<Option<Detail>>) -> Self {
-        Self {
-            detail: detail.into(),
-            ..self
-        }
+        Self { detail: detail.into(), ..self }
     }
 
     pub fn about(self, topic: &'a str) -> Self {
-        Self {
-            topic: Some(topic),
-            ..self
-        }
+        Self { topic: Some(topic), ..self }
     }
 
     /// Adds an argument of the summary.
@@ -127,10 +118,7 @@ impl<'a> Finding<'a> {
         self.quotes.extend(other.quotes);
         self.consequences.extend(other.consequences);
         for entry in other.evidence {
-            if let Err(at) = self
-                .evidence
-                .binary_search_by_key(&entry.id, |known| known.id)
-            {
+            if let Err(at) = self.evidence.binary_search_by_key(&entry.id, |known| known.id) {
                 self.evidence.insert(at, entry);
             }
         }
@@ -138,10 +126,7 @@ impl<'a> Finding<'a> {
 
     /// The evidence of the `reach` milliseconds before an entry, latest first.
     pub fn before(&self, entry: &Entry<'_>, reach: i64) -> impl Iterator<Item = &Entry<'a>> {
-        during(&self.evidence, &entry.window(reach, SKEW_MS))
-            .iter()
-            .rev()
-            .take(100)
+        during(&self.evidence, &entry.window(reach, SKEW_MS)).iter().rev().take(100)
     }
 
     pub const fn affects_whole_group(&self) -> bool {
@@ -163,10 +148,7 @@ impl<'a> Finding<'a> {
         let mut counts = BTreeMap::new();
         let names = self.evidence.iter().filter_map(|entry| self.name_in(entry));
         for (position, name) in names.enumerate().filter(|_| !self.affects_whole_group()) {
-            counts
-                .entry(name)
-                .or_insert((0_u32, std::cmp::Reverse(position)))
-                .0 += 1;
+            counts.entry(name).or_insert((0_u32, std::cmp::Reverse(position))).0 += 1;
         }
         counts
             .into_iter()
@@ -216,9 +198,7 @@ impl<'a> Finding<'a> {
         let named = lost.map(|entry| entry.event.topic_partition().filter(|_| entry.count == 1));
         let partitions: BTreeSet<_> = named.collect::<Option<_>>()?;
         let (topic, _) = *partitions.first()?;
-        let indexes = partitions
-            .iter()
-            .map(|(name, index)| (*name == topic).then_some(*index));
+        let indexes = partitions.iter().map(|(name, index)| (*name == topic).then_some(*index));
         Some((topic, indexes.collect::<Option<_>>()?))
     }
 
@@ -230,10 +210,7 @@ impl<'a> Finding<'a> {
         }
         // A framework also seeks back in the partitions whose records it has not tried yet.
         let failures = self.evidence.iter().filter(|entry| {
-            matches!(
-                entry.signal(),
-                Signal::Undeserializable | Signal::RecordFailed
-            )
+            matches!(entry.signal(), Signal::Undeserializable | Signal::RecordFailed)
         });
         let mut records = BTreeSet::from_iter(failures.filter_map(Entry::record));
         records.pop_first().filter(|_| records.is_empty())

@@ -72,9 +72,7 @@ impl Cluster<'_> {
     pub fn has_outage_at(&self, entry: &Entry<'_>) -> bool {
         self.outages.get(&entry.file).is_some_and(|[first, last]| {
             let times = first.saturating_sub(OUTAGE_MS)..=last.saturating_add(OUTAGE_MS);
-            entry
-                .record_time
-                .is_none_or(|time| times.contains(&time.ms))
+            entry.record_time.is_none_or(|time| times.contains(&time.ms))
         })
     }
 
@@ -89,9 +87,7 @@ impl Cluster<'_> {
 
 impl<'a> Group<'a> {
     pub fn role(&self, entry: &Entry<'_>) -> Role {
-        self.roles
-            .get(&entry.id)
-            .map_or(Role::Context, |(role, _)| *role)
+        self.roles.get(&entry.id).map_or(Role::Context, |(role, _)| *role)
     }
 
     /// Whether a rule has reported this cause.
@@ -110,10 +106,8 @@ impl<'a> Group<'a> {
     /// The entries with these signals that have no role yet, in order.
     pub fn open(&self, signals: &[Signal]) -> Vec<Entry<'a>> {
         let all = signals.iter().flat_map(|signal| self.index.of(*signal));
-        let mut open: Vec<_> = all
-            .filter(|entry| !self.roles.contains_key(&entry.id))
-            .copied()
-            .collect();
+        let mut open: Vec<_> =
+            all.filter(|entry| !self.roles.contains_key(&entry.id)).copied().collect();
         open.sort_by_key(|entry| entry.id);
         open
     }
@@ -126,22 +120,13 @@ impl<'a> Group<'a> {
         finding.evidence.sort_by_key(|entry| entry.id);
         finding.evidence.dedup_by_key(|entry| entry.id);
         self.roles.extend(
-            finding
-                .consequences
-                .iter()
-                .map(|entry| (entry.id, (Role::Consequence, self.rule))),
+            finding.consequences.iter().map(|entry| (entry.id, (Role::Consequence, self.rule))),
         );
-        self.roles.extend(
-            finding
-                .evidence
-                .iter()
-                .map(|entry| (entry.id, (Role::Cause, self.rule))),
-        );
+        self.roles
+            .extend(finding.evidence.iter().map(|entry| (entry.id, (Role::Cause, self.rule))));
         // Each detail of these causes needs a fix of its own.
-        let has_kinds = matches!(
-            finding.cause,
-            Cause::ConflictingSettings | Cause::ProtocolMismatch
-        );
+        let has_kinds =
+            matches!(finding.cause, Cause::ConflictingSettings | Cause::ProtocolMismatch);
         let is_same = |known: &&mut Finding<'a>| {
             // Cases with different entries in the runbook are different faults.
             let entries = [&**known, &finding].map(|own| own.case.and_then(|case| case.entry));
@@ -161,24 +146,17 @@ impl<'a> Group<'a> {
         let role = kind.role();
         for entry in entries {
             self.roles.insert(entry.id, (role, self.rule));
-            let error = entry
-                .error
-                .filter(|_| role == Role::Unexplained)
-                .map(|error| error.code);
-            let template = (kind == Unexplained::Error.into())
-                .then(|| entry.template())
-                .filter(|template| {
+            let error = entry.error.filter(|_| role == Role::Unexplained).map(|error| error.code);
+            let template =
+                (kind == Unexplained::Error.into()).then(|| entry.template()).filter(|template| {
                     self.remarks.len() < REMARKS_MAX
                         || self.remarks.contains_key(&(kind, error, Some(*template)))
                 });
-            let remarked = self
-                .remarks
-                .entry((kind, error, template))
-                .or_insert(Remarked {
-                    first: *entry,
-                    last: *entry,
-                    count: 0,
-                });
+            let remarked = self.remarks.entry((kind, error, template)).or_insert(Remarked {
+                first: *entry,
+                last: *entry,
+                count: 0,
+            });
             remarked.count += entry.count;
             remarked.last = std::cmp::max_by_key(remarked.last, *entry, |line| line.id);
         }
@@ -204,12 +182,10 @@ impl<'a> Group<'a> {
         let mut open = self.open(signals);
         open.retain(|entry| {
             let candidates = self.findings.iter_mut().filter_map(|finding| {
-                let lines = finding
-                    .before(entry, reach)
-                    .filter(|line| explains(finding, line, entry));
-                let distance = lines
-                    .map(|line| (line.id > entry.id, line.at.abs_diff(entry.at)))
-                    .min()?;
+                let lines =
+                    finding.before(entry, reach).filter(|line| explains(finding, line, entry));
+                let distance =
+                    lines.map(|line| (line.id > entry.id, line.at.abs_diff(entry.at))).min()?;
                 Some((distance, finding))
             });
             let Some((_, finding)) = candidates.min_by_key(|(distance, _)| *distance) else {

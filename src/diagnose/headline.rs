@@ -80,7 +80,5 @@ fn healthy(span: [Timestamp; 2]) -> Message {
     }
     let date = from.split_once(' ').map_or("", |(date, _)| date);
     let to = to.strip_prefix(date).unwrap_or(&to).trim_start().to_owned();
-    Message::new(keys::HEADLINE_HEALTHY_BETWEEN)
-        .with("from", from)
-        .with("to", to)
+    Message::new(keys::HEADLINE_HEALTHY_BETWEEN).with("from", from).with("to", to)
 }

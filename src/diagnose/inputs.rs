@@ -82,8 +82,7 @@ impl Content {
             return;
         }
         let room = DOCUMENT_BYTES_MAX - self.document.len();
-        self.document
-            .extend_from_slice(text.get(..room).unwrap_or(text));
+        self.document.extend_from_slice(text.get(..room).unwrap_or(text));
         if text.len() > room {
             self.is_too_large = true;
             self.document.truncate(DOCUMENT_START_BYTES);
@@ -113,10 +112,7 @@ impl Inputs {
 
     /// Adds the next bytes of the file.
     pub fn push(&mut self, bytes: &[u8]) {
-        if let Some(OpenFile {
-            decoder, content, ..
-        }) = self.current.0.as_deref_mut()
-        {
+        if let Some(OpenFile { decoder, content, .. }) = self.current.0.as_deref_mut() {
             decoder.push(bytes, &mut |text| content.push(text, &mut self.store));
         }
     }
@@ -124,10 +120,7 @@ impl Inputs {
     /// Whether more bytes of the file would be read. A caller can skip the rest of a binary file.
     #[must_use]
     pub fn wants_more(&self) -> bool {
-        self.current
-            .0
-            .as_ref()
-            .is_some_and(|file| !file.decoder.has_ended())
+        self.current.0.as_ref().is_some_and(|file| !file.decoder.has_ended())
     }
 
     /// Ends the file.
@@ -150,14 +143,10 @@ impl Inputs {
     /// Like [`Self::add_volume`], with what its manifest says.
     pub fn add_copy(&mut self, name: &str, volume: &Volume, extras: &Extras) {
         self.end();
-        let given = self
-            .given_version
-            .map(|version| volume.in_version(extras, version));
-        let (volume, extras) = given
-            .as_ref()
-            .map_or((volume, extras), |(volume, extras)| (volume, extras));
-        self.volumes
-            .push(VolumeState::of(self.next_index(), volume, extras));
+        let given = self.given_version.map(|version| volume.in_version(extras, version));
+        let (volume, extras) =
+            given.as_ref().map_or((volume, extras), |(volume, extras)| (volume, extras));
+        self.volumes.push(VolumeState::of(self.next_index(), volume, extras));
         self.list(name, FileKind::Volume, None);
     }
 
@@ -204,11 +193,7 @@ impl Inputs {
         let Some(file) = self.current.0.take() else {
             return;
         };
-        let OpenFile {
-            name,
-            decoder,
-            mut content,
-        } = *file;
+        let OpenFile { name, decoder, mut content } = *file;
         match decoder.finish(&mut |text| content.push(text, &mut self.store)) {
             Ending::Text(_) if content.is_manifest => self.end_manifest(&name, &content.document),
             Ending::Text(problem) => self.end_text(name, content, problem),
@@ -237,10 +222,7 @@ impl Inputs {
 
     fn add_table(&mut self, name: &str, text: String) {
         let label = self.next_index().to_string();
-        self.tables.push(NamedText {
-            label,
-            ..NamedText::new(name, text)
-        });
+        self.tables.push(NamedText { label, ..NamedText::new(name, text) });
     }
 
     fn end_text(&mut self, name: String, content: Content, mut problem: Option<Message>) {
@@ -250,12 +232,9 @@ impl Inputs {
         let refused = settings::refused_values(&document, &name);
         let file = self.next_index();
         let settings = counts.settings + reading.count.max(u64_of(refused.len()));
-        self.refused_values
-            .extend(refused.into_iter().map(|value| (file, value)));
-        self.offset_keepers
-            .extend(counts.offset_keeper.map(|name| (file, name)));
-        self.last_times
-            .extend(counts.last_time.map(|time| (file, time.ms)));
+        self.refused_values.extend(refused.into_iter().map(|value| (file, value)));
+        self.offset_keepers.extend(counts.offset_keeper.map(|name| (file, name)));
+        self.last_times.extend(counts.last_time.map(|time| (file, time.ms)));
         if counts.unknown + counts.occasional + counts.foreign > 0 {
             self.last_quoted = Some(file);
         }
@@ -274,10 +253,7 @@ impl Inputs {
         // The start of a log is not unwrapped a second time.
         let text = match counts.events {
             0 => Text::repaired(document.into_owned()),
-            _ => Text {
-                text: document.into_owned(),
-                repairs: Vec::new(),
-            },
+            _ => Text { text: document.into_owned(), repairs: Vec::new() },
         };
         let has_manifest = || self.tables.iter().any(|file| is_manifest(&file.path));
         let is_part = tables::is_part(&name)
@@ -353,9 +329,7 @@ impl Inputs {
             let copied = self.copy(content, &mut allowance);
             self.end_within(depth + 1);
             // A volume's archive holds many files of topics.
-            let is_quoted = self
-                .last_quoted
-                .is_some_and(|file| file + 1 == self.next_index());
+            let is_quoted = self.last_quoted.is_some_and(|file| file + 1 == self.next_index());
             self.files.pop_if(|file| {
                 file.kind == FileKind::Unknown && file.problem.is_none() && !is_quoted
             });
@@ -389,10 +363,7 @@ impl Inputs {
 
 /// Whether a binary file is one that a copied directory has anyway. Any other may be a packed log.
 fn is_never_a_log(path: &str) -> bool {
-    let file = FileView {
-        path,
-        ..FileView::default()
-    };
+    let file = FileView { path, ..FileView::default() };
     let is_broker_state = path.ends_with(".snapshot") || path.ends_with(".checkpoint");
     is_partition_file(path) || is_broker_state || file.is_desktop_metadata()
 }

@@ -123,9 +123,7 @@ pub(crate) struct FailedRecord {
 impl Investigation {
     /// Whether a consumer has ended on an error without a known cause, and has not started again.
     pub(crate) fn has_ended_consumer(&self) -> bool {
-        self.remarks
-            .iter()
-            .any(|(kind, _)| *kind == Unexplained::Ended.into())
+        self.remarks.iter().any(|(kind, _)| *kind == Unexplained::Ended.into())
     }
 }
 
@@ -138,11 +136,7 @@ impl DiagnosedCause {
 
     /// What the judge gets of it.
     pub(crate) fn problem(&self) -> Problem {
-        Problem::of(
-            self.diagnosis.cause.kind(),
-            Standing::Known,
-            self.diagnosis.summary.clone(),
-        )
+        Problem::of(self.diagnosis.cause.kind(), Standing::Known, self.diagnosis.summary.clone())
     }
 
     /// Its title, and what its remedies achieve.

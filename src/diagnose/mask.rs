@@ -54,10 +54,7 @@ pub(super) fn masked(line: &str, parts: &[usize]) -> Option<String> {
 
 fn masked_part(line: &str) -> Option<String> {
     static RULES: LazyLock<Option<Vec<Regex>>> = LazyLock::new(|| {
-        EXPRESSIONS
-            .iter()
-            .map(|expression| Regex::new(expression).ok())
-            .collect()
+        EXPRESSIONS.iter().map(|expression| Regex::new(expression).ok()).collect()
     });
     static CLIENT_MESSAGE: LazyLock<Option<Regex>> = LazyLock::new(|| {
         let contexts = "thrd:|(?:Consumer|Producer|Worker) (?:client|instance)Id=|GroupCoordinator |[Ss]arama]";
@@ -72,9 +69,8 @@ fn masked_part(line: &str) -> Option<String> {
         Regex::new(r#"(Coordinator\(ke)y(=)|(?i)(api_?ke)y("?[=:](?:(?-i:[A-Z_]{4,40})|\d{1,2}), ?"?(?:request)?api_?version)"#).ok()
     });
     // Druid quotes Kafka's exception as "with message [...]", which is no payload.
-    let mut text = line
-        .replace(['\n', '\t'], " ")
-        .replace("Exception with message [", "Exception: [");
+    let mut text =
+        line.replace(['\n', '\t'], " ").replace("Exception with message [", "Exception: [");
     // The key of a coordinator is the group's id, and that of a request header is the request's name or number.
     text = PUBLIC_KEY
         .as_ref()?
@@ -85,10 +81,7 @@ fn masked_part(line: &str) -> Option<String> {
         text = field.replace_all(&text, "$context").into_owned();
     }
     // The `@` of a JSON key, as in Serilog's `"@t":`, ends no user name.
-    text = JSON_KEY
-        .as_ref()?
-        .replace_all(&text, format!("\"{AT_OF_KEY}$1"))
-        .into_owned();
+    text = JSON_KEY.as_ref()?.replace_all(&text, format!("\"{AT_OF_KEY}$1")).into_owned();
     for rule in RULES.as_ref()? {
         if let Cow::Owned(changed) = rule.replace_all(&text, format!("${{1}}{HIDDEN}")) {
             text = changed;

@@ -29,11 +29,7 @@ pub(super) struct Names<'a> {
 
 impl<'a> Names<'a> {
     pub fn new(files: &'a [FileSummary], redacts: bool) -> Self {
-        Self {
-            redacts,
-            files,
-            pseudonyms: Pseudonyms::default(),
-        }
+        Self { redacts, files, pseudonyms: Pseudonyms::default() }
     }
 
     pub fn file(&self, index: u32) -> String {
@@ -75,9 +71,7 @@ impl<'a> Names<'a> {
             file: self.file(event.file),
             line: event.line,
             time: event.time.map(|time| time.to_string()),
-            shared_text: self
-                .without_own_words(event)
-                .unwrap_or_else(|| text.clone()),
+            shared_text: self.without_own_words(event).unwrap_or_else(|| text.clone()),
             text,
         }
     }
@@ -132,42 +126,28 @@ impl<'a> Names<'a> {
         let (file, line, text) = match quote {
             Quote::Setting(settings, key) => {
                 let text = format!("{}={}", key.key(), self.setting(settings, key));
-                (
-                    settings.file,
-                    settings.lines.get(&key).copied().unwrap_or(1),
-                    text,
-                )
+                (settings.file, settings.lines.get(&key).copied().unwrap_or(1), text)
             }
             Quote::Refused(file, value) => (file, value.line, format!("{}=…", value.key)),
             Quote::Partition(row, min_isr) => {
-                let leader = row
-                    .leader
-                    .map_or_else(|| "none".to_owned(), |id| id.to_string());
-                let mut text = format!(
-                    "Partition: {} Leader: {leader} Isr: {:?}",
-                    row.index, row.isr
-                );
+                let leader = row.leader.map_or_else(|| "none".to_owned(), |id| id.to_string());
+                let mut text =
+                    format!("Partition: {} Leader: {leader} Isr: {:?}", row.index, row.isr);
                 text.extend(min_isr.map(|minimum| format!(" min.insync.replicas={minimum}")));
                 (file_of(&row.at), row.at.line.into(), text)
             }
             Quote::Snapshot { file, line, code } => (file, line.into(), code.to_owned()),
         };
-        Line {
-            file: self.file(file),
-            line,
-            time: None,
-            shared_text: text.clone(),
-            text,
-        }
+        Line { file: self.file(file), line, time: None, shared_text: text.clone(), text }
     }
 
     fn setting(&mut self, settings: &Settings, key: Setting) -> String {
         let value = settings.get(key).unwrap_or_default();
         match key {
             _ if settings.get(key).is_none() => "…".to_owned(),
-            _ if key.is_number() => settings
-                .number(key)
-                .map_or_else(|| "…".to_owned(), |number| number.to_string()),
+            _ if key.is_number() => {
+                settings.number(key).map_or_else(|| "…".to_owned(), |number| number.to_string())
+            }
             Setting::Instance => self.value(Field::Instance, value),
             Setting::Protocol if settings.uses_consumer_protocol() => value.to_owned(),
             _ => self.name("value", value),

@@ -10,11 +10,7 @@ use crate::keys;
 /// A number without a name counts lines. A message is a statement of a parser or of `analyze`, and is only quoted.
 #[derive(Clone)]
 pub(crate) enum Note {
-    Totals {
-        files: u64,
-        lines: u64,
-        recognized: u64,
-    },
+    Totals { files: u64, lines: u64, recognized: u64 },
     NoKnownInput,
     NoOperation,
     EndsInRebalance,
@@ -24,43 +20,21 @@ pub(crate) enum Note {
     ThinnedLines(u64),
     ForeignLines(u64),
     OtherErrors(u64),
-    UnreadFile {
-        file: String,
-        reason: Message,
-    },
-    NoTimes {
-        file: String,
-    },
-    AmbiguousZone {
-        file: String,
-    },
+    UnreadFile { file: String, reason: Message },
+    NoTimes { file: String },
+    AmbiguousZone { file: String },
     NotANumber(Source, Setting),
     Unresolved(Source, Setting, UnresolvedReason),
-    Mention {
-        at: Source,
-        error: String,
-    },
-    SharedExpiry {
-        time: Timestamp,
-        groups: u64,
-    },
-    TimelineCut {
-        shown: u64,
-        events: u64,
-    },
+    Mention { at: Source, error: String },
+    SharedExpiry { time: Timestamp, groups: u64 },
+    TimelineCut { shown: u64, events: u64 },
     OnlyKaasLogs,
     OnlyBrokerLogs,
     NeedsLog,
     NeedsLongerLog,
     SnapshotTrouble,
-    Volume {
-        file: String,
-        verdict: Message,
-    },
-    UnreadTable {
-        at: Source,
-        reason: Message,
-    },
+    Volume { file: String, verdict: Message },
+    UnreadTable { at: Source, reason: Message },
     TableLag,
     UncheckedInTables(Message),
 }
@@ -79,11 +53,7 @@ impl Note {
         let in_file = |key: Key, file: String| Message::new(key).with("file", file);
         let in_line = |key, at: Source| in_file(key, at.file).with("line", at.line);
         match self {
-            Self::Totals {
-                files,
-                lines,
-                recognized,
-            } => Message::new(keys::COVERAGE_FILES)
+            Self::Totals { files, lines, recognized } => Message::new(keys::COVERAGE_FILES)
                 .with("files", files)
                 .with("lines", lines)
                 .with("recognized", recognized),
@@ -113,9 +83,9 @@ impl Note {
             Self::SharedExpiry { time, groups } => Message::new(keys::NOTE_SHARED_EXPIRY)
                 .with("time", time.to_string())
                 .with("count", groups),
-            Self::TimelineCut { shown, events } => Message::new(keys::NOTE_TIMELINE)
-                .with("limit", shown)
-                .with("count", events),
+            Self::TimelineCut { shown, events } => {
+                Message::new(keys::NOTE_TIMELINE).with("limit", shown).with("count", events)
+            }
             Self::OnlyKaasLogs => keys::NOTE_KAAS_ONLY.into(),
             Self::OnlyBrokerLogs => keys::NOTE_BROKERS_ONLY.into(),
             Self::NeedsLog => keys::NOTE_FETCH.into(),

@@ -52,25 +52,16 @@ pub(super) fn of_tallies<'t>(
     names: &mut Names<'_>,
 ) -> Vec<(RemarkKind, Remark)> {
     let mut tallies = Vec::from_iter(tallies);
-    tallies.sort_by_key(|tally| {
-        (
-            Reverse(tally.count),
-            tally.example.file,
-            tally.example.order,
-        )
+    tallies.sort_by_key(|tally| (Reverse(tally.count), tally.example.file, tally.example.order));
+    let remarks = tallies.into_iter().take(TEMPLATES_SHOWN).map(|tally| Remark {
+        group_id: names.optional(Field::Group, tally.example.get(Field::Group)),
+        error: tally.example.error.map(|error| error.name),
+        code: code_of(&kind.message(tally.example.error)),
+        text: kind.message(tally.example.error),
+        count: tally.count,
+        example: names.line(&tally.example),
+        span: span(tally.span),
     });
-    let remarks = tallies
-        .into_iter()
-        .take(TEMPLATES_SHOWN)
-        .map(|tally| Remark {
-            group_id: names.optional(Field::Group, tally.example.get(Field::Group)),
-            error: tally.example.error.map(|error| error.name),
-            code: code_of(&kind.message(tally.example.error)),
-            text: kind.message(tally.example.error),
-            count: tally.count,
-            example: names.line(&tally.example),
-            span: span(tally.span),
-        });
     remarks.map(|remark| (kind, remark)).collect()
 }
 

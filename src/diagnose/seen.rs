@@ -34,28 +34,20 @@ pub(super) fn rows(entries: &[Entry<'_>], names: &mut Names<'_>) -> Costs {
         rows.add(Metric::UncommittedStarts(count), [last]);
     }
     let mut consumers = consumers(entries);
-    let is_one_group = consumers.iter().all(|one| {
-        consumers
-            .first()
-            .is_some_and(|first| first.line.group == one.line.group)
-    });
+    let is_one_group = consumers
+        .iter()
+        .all(|one| consumers.first().is_some_and(|first| first.line.group == one.line.group));
     consumers.sort_by_key(|consumer| consumer.count != Some(0));
     for consumer in consumers.iter().take(CONSUMERS_MAX) {
         let line = &consumer.line;
-        let is_named_twice = consumers
-            .iter()
-            .filter(|other| other.line.client() == line.client())
-            .count()
-            > 1;
+        let is_named_twice =
+            consumers.iter().filter(|other| other.line.client() == line.client()).count() > 1;
         let client = names.optional(Field::Client, line.client());
         let place = (client.is_none() || is_named_twice)
             .then(|| format!("{}:{}", names.file(line.file), line.line));
         let group = names.optional(Field::Group, line.group.filter(|_| !is_one_group));
-        let key = if client.is_some() {
-            keys::SEEN_ASSIGNMENT_OF
-        } else {
-            keys::SEEN_ASSIGNMENT_AT
-        };
+        let key =
+            if client.is_some() { keys::SEEN_ASSIGNMENT_OF } else { keys::SEEN_ASSIGNMENT_AT };
         let name = Vec::from_iter([group, client, place].into_iter().flatten()).join(", ");
         let label = Message::new(key).with("name", name);
         let mut partitions = consumer.assignment(names);
@@ -93,9 +85,7 @@ fn uncommitted_starts(entries: &[Entry<'_>], names: &mut Names<'_>) -> Option<(u
     }
     let ((topic, index), offset) = *starts.last()?;
     let partition = format!("{} [{index}]", names.value(Field::Topic, topic));
-    let start = Message::new(keys::SEEN_START)
-        .with("name", partition)
-        .with("offset", offset);
+    let start = Message::new(keys::SEEN_START).with("name", partition).with("offset", offset);
     let count = u64_of(starts.len());
     Some((count, Amount::worded(Some(count), start)))
 }
@@ -131,17 +121,13 @@ fn rebalances(entries: &[Entry<'_>]) -> Amount {
     }
     // A gap between generations shows rebalances that the lines lack.
     let has_gap = |all: &BTreeSet<u64>| {
-        all.first()
-            .zip(all.last())
-            .is_some_and(|(first, last)| last - first >= u64_of(all.len()))
+        all.first().zip(all.last()).is_some_and(|(first, last)| last - first >= u64_of(all.len()))
     };
     let is_partial = is_thinned || groups.values().any(|(generations, _)| has_gap(generations));
-    let counts = groups
-        .into_values()
-        .map(|(generations, joins)| match generations.len() {
-            0 => joins.into_values().max().unwrap_or(0),
-            count => count,
-        });
+    let counts = groups.into_values().map(|(generations, joins)| match generations.len() {
+        0 => joins.into_values().max().unwrap_or(0),
+        count => count,
+    });
     match u64_of(counts.sum()) {
         0 => not_shown(),
         count => Amount::count(count).at_least_if(is_partial),
@@ -174,10 +160,7 @@ impl Consumer<'_> {
                 let lists = topics.into_iter().filter_map(|of_topic| {
                     let indexes =
                         first_few(of_topic.iter().map(|(_, index)| index), PARTITIONS_MAX);
-                    Some(format!(
-                        "{} [{indexes}]",
-                        names.value(Field::Topic, of_topic.first()?.0)
-                    ))
+                    Some(format!("{} [{indexes}]", names.value(Field::Topic, of_topic.first()?.0)))
                 });
                 value::name(&first_few(lists, TOPICS_MAX))
             }
@@ -210,17 +193,11 @@ impl<'a> Holding<'a> {
 
     pub fn update(&mut self, entry: &Entry<'a>) {
         let is_eager_join = entry.signal() == Signal::Joined
-            && matches!(
-                entry.get(Field::Assignor),
-                Some("range" | "roundrobin" | "sticky")
-            );
+            && matches!(entry.get(Field::Assignor), Some("range" | "roundrobin" | "sticky"));
         let is_new_member = entry.signal() == Signal::MemberIdRequired
             || entry.signal() == Signal::Joining && entry.pattern.is_consumer_protocol;
         if is_eager_join || is_new_member || entry.kind() == Some(Kind::Assignment) {
-            *self = Self {
-                is_whole: true,
-                ..Self::default()
-            };
+            *self = Self { is_whole: true, ..Self::default() };
         }
         let Some(kind @ (Kind::Assignment | Kind::Gain | Kind::Loss)) = entry.kind() else {
             return;
@@ -260,19 +237,14 @@ fn consumers<'a>(entries: &[Entry<'a>]) -> Vec<Consumer<'a>> {
             && entry.client().is_none()
             && entry.kind() == Some(Kind::Assignment)
     };
-    for entry in entries
-        .iter()
-        .filter(|entry| !entry.is_from_broker() && !is_torn(entry))
-    {
+    for entry in entries.iter().filter(|entry| !entry.is_from_broker() && !is_torn(entry)) {
         let key = (entry.group, entry.event.client(), entry.process_key());
         let holding = holdings.entry(key).or_default();
         holding.update(entry);
         if matches!(entry.kind(), Some(Kind::Assignment | Kind::Gain)) {
             consumers.insert(key, holding.after(*entry));
         } else if matches!(entry.signal(), Signal::Left | Signal::LeftWithoutReason) {
-            consumers
-                .entry(key)
-                .and_modify(|consumer: &mut Consumer<'a>| consumer.has_left = true);
+            consumers.entry(key).and_modify(|consumer: &mut Consumer<'a>| consumer.has_left = true);
         }
     }
     consumers.into_values().collect()

@@ -20,15 +20,12 @@ pub(crate) fn by_cluster<T>(all: &[T], snapshot: impl Fn(&T) -> Snapshot<'_>) ->
     let mut clusters = Vec::<Vec<&T>>::new();
     for one in all {
         let own = snapshot(one);
-        match clusters.iter_mut().find(|cluster| {
-            cluster
-                .iter()
-                .all(|other| are_of_one_series(own, snapshot(other)))
-        }) {
+        match clusters
+            .iter_mut()
+            .find(|cluster| cluster.iter().all(|other| are_of_one_series(own, snapshot(other))))
+        {
             Some(cluster) => {
-                let later = cluster
-                    .iter()
-                    .position(|other| own.is_older_than(snapshot(other)));
+                let later = cluster.iter().position(|other| own.is_older_than(snapshot(other)));
                 cluster.insert(later.unwrap_or(cluster.len()), one);
             }
             None => clusters.push(vec![one]),
@@ -65,9 +62,7 @@ pub(crate) fn harms(series: &[(Snapshot<'_>, String)]) -> Vec<Answer> {
     for (age, (before, next)) in earlier.iter().zip(series.iter().skip(1)).rev().enumerate() {
         if age == 0 {
             shown.extend(
-                of_snapshot(last.0, &mut Ignore::default())
-                    .iter()
-                    .map(|one| one.kind.name),
+                of_snapshot(last.0, &mut Ignore::default()).iter().map(|one| one.kind.name),
             );
         } else {
             answers.extend(compare([before, next], &is_loss));
@@ -76,12 +71,7 @@ pub(crate) fn harms(series: &[(Snapshot<'_>, String)]) -> Vec<Answer> {
             true => age == 0,
             false => !shown.contains(one.kind.name),
         });
-        shown.extend(
-            lasting
-                .iter()
-                .flat_map(|answer| &answer.harms)
-                .flat_map(|harm| &harm.kinds),
-        );
+        shown.extend(lasting.iter().flat_map(|answer| &answer.harms).flat_map(|harm| &harm.kinds));
         answers.extend(lasting);
     }
     answers
@@ -95,12 +85,7 @@ pub(crate) fn of_tables(inputs: &Inputs) -> (Vec<NamedText<'static>>, Vec<Answer
     let directory: fn(&str) -> &str =
         |path| path.rsplit_once('/').map_or("", |(directory, _)| directory);
     for (is_directory, part_of) in [(true, directory), (false, |path| path)] {
-        let texts = grouped(
-            inputs
-                .tables
-                .iter()
-                .map(|text| (part_of(&text.path), text.clone())),
-        );
+        let texts = grouped(inputs.tables.iter().map(|text| (part_of(&text.path), text.clone())));
         if texts.len() < 2 {
             continue;
         }
@@ -123,18 +108,13 @@ pub(crate) fn of_tables(inputs: &Inputs) -> (Vec<NamedText<'static>>, Vec<Answer
         let (mut answers, mut left_out) = (Vec::new(), BTreeSet::new());
         for (index, cluster) in by_cluster(&parts, snapshot).into_iter().enumerate() {
             answers.extend(harms(&Vec::from_iter(
-                cluster
-                    .iter()
-                    .map(|part| (snapshot(part), part.0.to_owned())),
+                cluster.iter().map(|part| (snapshot(part), part.0.to_owned())),
             )));
             let Some((last, earlier)) = cluster.split_last() else {
                 continue;
             };
             left_out.extend(
-                earlier
-                    .iter()
-                    .map(|(path, _)| *path)
-                    .filter(|_| is_directory || index > 0),
+                earlier.iter().map(|(path, _)| *path).filter(|_| is_directory || index > 0),
             );
             // The logs are checked against the first cluster only.
             if index > 0 {
@@ -147,10 +127,7 @@ pub(crate) fn of_tables(inputs: &Inputs) -> (Vec<NamedText<'static>>, Vec<Answer
             });
             answers.extend(fuller.map(|part| analyzed(part)));
         }
-        let current = inputs
-            .tables
-            .iter()
-            .filter(|text| !left_out.contains(part_of(&text.path)));
+        let current = inputs.tables.iter().filter(|text| !left_out.contains(part_of(&text.path)));
         return (current.cloned().collect(), answers);
     }
     (inputs.tables.clone(), Vec::new())
@@ -165,17 +142,10 @@ fn snapshot<'a>((_, (tables, extras)): &'a Part<'_>) -> Snapshot<'a> {
 
 fn analyzed((_, (tables, extras)): &Part<'_>) -> Answer {
     let analysis = Analysis::of_copy(tables, extras, &mut Ignore::default());
-    Answer {
-        limits: Vec::new(),
-        ..analysis.draft().finish().answer
-    }
+    Answer { limits: Vec::new(), ..analysis.draft().finish().answer }
 }
 
 /// The groups whose offsets it has.
 fn described<'a>((_, (tables, _)): &'a Part<'_>) -> impl Iterator<Item = &'a String> {
-    tables
-        .groups
-        .iter()
-        .filter(|(_, group)| !group.offsets.is_empty())
-        .map(|(id, _)| id)
+    tables.groups.iter().filter(|(_, group)| !group.offsets.is_empty()).map(|(id, _)| id)
 }

@@ -43,18 +43,13 @@ pub(super) struct VolumeState {
 
 impl VolumeState {
     pub fn of(file: u32, volume: &Volume, extras: &Extras) -> Self {
-        let options = Options {
-            now: extras.time,
-            ..Options::default()
-        };
+        let options = Options { now: extras.time, ..Options::default() };
         let analysis = Analysis::of_copy(volume, extras, options).finish(volume);
         let answer = analysis.draft(volume, None).finish().answer;
         let report = analysis.into_report(volume);
         let mut outages = BTreeMap::new();
-        let unserved = report
-            .groups
-            .iter()
-            .filter(|group| report.assignment_accepted && !group.served);
+        let unserved =
+            report.groups.iter().filter(|group| report.assignment_accepted && !group.served);
         outages
             .extend(unserved.map(|group| (group.group_id.clone(), ("coordinator-not-alive", 1))));
         let is_unready = |id: &str| extras.is_ready(id) == Some(false);
@@ -100,11 +95,8 @@ impl VolumeState {
     fn outage(&self, group: &str) -> Option<Finding<'_>> {
         let &(code, line) = self.outages.get(group)?;
         let mut finding = match code {
-            code if [
-                registry::BROKER_STOPPED_COMMITTING.name,
-                registry::BROKER_NOT_READY.name,
-            ]
-            .contains(&code) =>
+            code if [registry::BROKER_STOPPED_COMMITTING.name, registry::BROKER_NOT_READY.name]
+                .contains(&code) =>
             {
                 Finding::new(
                     Cause::CoordinatorUnavailable,
@@ -116,11 +108,7 @@ impl VolumeState {
             }
             _ => Finding::of_case(&Case::ASSIGNED_TO_DEAD_BROKER, Confidence::High, Vec::new()),
         };
-        finding.quotes.push(Quote::Snapshot {
-            file: self.file,
-            line,
-            code,
-        });
+        finding.quotes.push(Quote::Snapshot { file: self.file, line, code });
         Some(finding)
     }
 }
@@ -169,15 +157,7 @@ impl<'a> Snapshots<'a> {
             )));
             volumes.extend(cluster.last());
         }
-        Self {
-            volumes,
-            compared,
-            tables,
-            extras,
-            error,
-            problems,
-            table_file,
-        }
+        Self { volumes, compared, tables, extras, error, problems, table_file }
     }
 
     /// The cluster that the manifests name, unless they differ, and the last volume that has an outage.
@@ -200,30 +180,16 @@ impl<'a> Snapshots<'a> {
 
     /// The answers of `diff` and `analyze` that have a harm. Those of `analyze` have the index of their file.
     pub fn answers(&self, names: &Names<'_>) -> Vec<(Option<u32>, Answer)> {
-        let of_tables = self
-            .tables
-            .iter()
-            .filter(|_| !self.problems.is_empty())
-            .map(|tables| {
-                let answer =
-                    tables::Analysis::of_copy(tables, &self.extras, &mut Ignore::default())
-                        .draft()
-                        .finish()
-                        .answer;
-                // The notes say what the tables lack.
-                (
-                    self.table_file,
-                    Answer {
-                        limits: Vec::new(),
-                        ..answer
-                    }
-                    .at(self.target(names)),
-                )
-            });
-        let of_volumes = self
-            .volumes
-            .iter()
-            .map(|volume| (Some(volume.file), volume.answer.clone()));
+        let of_tables = self.tables.iter().filter(|_| !self.problems.is_empty()).map(|tables| {
+            let answer = tables::Analysis::of_copy(tables, &self.extras, &mut Ignore::default())
+                .draft()
+                .finish()
+                .answer;
+            // The notes say what the tables lack.
+            (self.table_file, Answer { limits: Vec::new(), ..answer }.at(self.target(names)))
+        });
+        let of_volumes =
+            self.volumes.iter().map(|volume| (Some(volume.file), volume.answer.clone()));
         let all = self
             .compared
             .iter()
@@ -245,15 +211,9 @@ impl<'a> Snapshots<'a> {
     /// The groups that have an outage. `None` stands for those that the tables do not list.
     pub fn failing_groups(&self) -> impl Iterator<Item = Option<&str>> {
         let listed = self.table_outages().flat_map(|found| &found.groups);
-        let named = self
-            .volumes
-            .iter()
-            .flat_map(|volume| volume.outages.keys())
-            .chain(listed);
+        let named = self.volumes.iter().flat_map(|volume| volume.outages.keys()).chain(listed);
         let unlisted = self.table_outages().filter(|found| found.groups.is_empty());
-        named
-            .map(|group| Some(group.as_str()))
-            .chain(unlisted.map(|_| None))
+        named.map(|group| Some(group.as_str())).chain(unlisted.map(|_| None))
     }
 
     fn table_outages(&self) -> impl Iterator<Item = &Problem> {
@@ -264,20 +224,14 @@ impl<'a> Snapshots<'a> {
     }
 
     pub fn outages(&self, group: Option<&str>) -> Vec<Finding<'_>> {
-        let partition = self
-            .tables
-            .as_ref()
-            .zip(group)
-            .map(|(tables, group)| tables.partition_of(group));
+        let partition =
+            self.tables.as_ref().zip(group).map(|(tables, group)| tables.partition_of(group));
         let affecting = self.table_outages().filter(|found| {
             partition.map_or(found.groups.is_empty(), |partition| {
                 found.partitions().contains(&partition)
             })
         });
-        let in_volumes = self
-            .volumes
-            .iter()
-            .filter_map(|volume| volume.outage(group?));
+        let in_volumes = self.volumes.iter().filter_map(|volume| volume.outage(group?));
         affecting
             .filter_map(|found| table_outage(found, self.tables.as_ref()?, partition))
             .chain(in_volumes)
@@ -285,11 +239,8 @@ impl<'a> Snapshots<'a> {
     }
 
     pub fn coordinator(&self, group: &str) -> Option<String> {
-        let in_volume = self
-            .volumes
-            .iter()
-            .rev()
-            .find_map(|volume| volume.coordinators.get(group).cloned());
+        let in_volume =
+            self.volumes.iter().rev().find_map(|volume| volume.coordinators.get(group).cloned());
         in_volume.or_else(|| Some(self.tables.as_ref()?.coordinator(group)?.to_string()))
     }
 
@@ -308,9 +259,8 @@ impl<'a> Snapshots<'a> {
     pub fn table_verdict(&self, names: &Names<'_>) -> Option<(Headline, Vec<Message>)> {
         let copy = (self.tables.as_ref()?, &self.extras);
         let redacted = names.redacts.then(|| Tables::redacted_copies([copy]));
-        let (tables, extras) = redacted
-            .as_ref()
-            .map_or(copy, |[(tables, extras)]| (tables, extras));
+        let (tables, extras) =
+            redacted.as_ref().map_or(copy, |[(tables, extras)]| (tables, extras));
         let analysis = tables::Analysis::of_copy(tables, extras, &mut Ignore::default());
         let mut unchecked = analysis.unchecked().to_vec();
         // The notes already name a line that was not read.
@@ -338,21 +288,12 @@ impl<'a> Snapshots<'a> {
         let source = |at: &Location| names.source(file_of(at), at.line.into());
         // The messages of tables contain names.
         let detail = |message: &Message| {
-            if names.redacts {
-                Message::new(keys::HIDDEN)
-            } else {
-                message.clone()
-            }
+            if names.redacts { Message::new(keys::HIDDEN) } else { message.clone() }
         };
         // One snapshot can look healthy after a loss.
-        let volumes = self
-            .volumes
-            .iter()
-            .filter(|_| self.compared.is_empty())
-            .map(|volume| Note::Volume {
-                file: names.file(volume.file),
-                verdict: volume.headline.clone(),
-            });
+        let volumes = self.volumes.iter().filter(|_| self.compared.is_empty()).map(|volume| {
+            Note::Volume { file: names.file(volume.file), verdict: volume.headline.clone() }
+        });
         let error = self.error.iter().map(|error| Note::UnreadTable {
             at: source(&error.at),
             reason: detail(&error.reason),
@@ -383,12 +324,8 @@ fn table_outage<'t>(
     } else {
         (keys::TABLE_OFFLINE, None)
     };
-    let mut finding = Finding::new(
-        Cause::CoordinatorUnavailable,
-        Confidence::High,
-        summary,
-        Vec::new(),
-    );
+    let mut finding =
+        Finding::new(Cause::CoordinatorUnavailable, Confidence::High, summary, Vec::new());
     finding.quotes.push(Quote::Partition(row, topic.min_isr));
     Some(finding.detailed(detail))
 }

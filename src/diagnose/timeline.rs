@@ -50,13 +50,7 @@ impl<'a> Entry<'a> {
     }
 
     fn names(&self) -> impl Iterator<Item = &'a str> + use<'a> {
-        [
-            self.event.get(Field::Instance),
-            self.event.client(),
-            self.member,
-        ]
-        .into_iter()
-        .flatten()
+        [self.event.get(Field::Instance), self.event.client(), self.member].into_iter().flatten()
     }
 
     /// Whether this line is by the consumer that wrote the other, or a broker wrote either.
@@ -72,10 +66,7 @@ impl<'a> Entry<'a> {
     pub fn may_share_consumer(&self, other: &Self) -> bool {
         let is_comparable = (self.client().is_some() && other.client().is_some())
             || (self.member.is_some() && other.member.is_some());
-        !is_comparable
-            || self
-                .names()
-                .any(|name| other.names().any(|known| known == name))
+        !is_comparable || self.names().any(|name| other.names().any(|known| known == name))
     }
 }
 
@@ -109,10 +100,7 @@ impl<'a> Index<'a> {
         times: RangeInclusive<i64>,
     ) -> impl Iterator<Item = Entry<'a>> {
         signals.iter().flat_map(move |signal| {
-            during(self.of(*signal), &times)
-                .iter()
-                .take(NEIGHBOURS_MAX)
-                .copied()
+            during(self.of(*signal), &times).iter().take(NEIGHBOURS_MAX).copied()
         })
     }
 
@@ -123,10 +111,7 @@ impl<'a> Index<'a> {
     pub fn previous(&self, signals: &[Signal], entry: &Entry<'_>) -> Option<Entry<'a>> {
         let lists = signals.iter().map(|signal| self.of(*signal));
         let nearest = lists.filter_map(|list| {
-            list.get(
-                list.partition_point(|other| other.id < entry.id)
-                    .checked_sub(1)?,
-            )
+            list.get(list.partition_point(|other| other.id < entry.id).checked_sub(1)?)
         });
         nearest.max_by_key(|other| other.id).copied()
     }
@@ -142,12 +127,8 @@ impl<'a> Index<'a> {
     pub fn next_of_consumer(&self, signals: &[Signal], entry: &Entry<'_>) -> Option<Entry<'a>> {
         let nearest = signals.iter().filter_map(|signal| {
             let list = self.of(*signal);
-            let later = list
-                .iter()
-                .skip(list.partition_point(|other| other.id <= entry.id));
-            later
-                .take(NEIGHBOURS_MAX)
-                .find(|other| other.is_about_consumer_of(entry))
+            let later = list.iter().skip(list.partition_point(|other| other.id <= entry.id));
+            later.take(NEIGHBOURS_MAX).find(|other| other.is_about_consumer_of(entry))
         });
         nearest.min_by_key(|other| other.id).copied()
     }
@@ -165,10 +146,7 @@ pub(super) fn during<'l, 'a>(
 
 /// Milliseconds from the first entry to the last.
 pub(super) fn span(entries: &[Entry<'_>]) -> i64 {
-    entries
-        .first()
-        .zip(entries.last())
-        .map_or(0, |(first, last)| last.at - first.at)
+    entries.first().zip(entries.last()).map_or(0, |(first, last)| last.at - first.at)
 }
 
 pub(super) fn merge(store: &Store) -> Vec<Entry<'_>> {
@@ -188,10 +166,7 @@ pub(super) fn merge(store: &Store) -> Vec<Entry<'_>> {
         entries.retain(|entry| !entry.is_mention());
     }
     entries.sort_by_key(|entry| (entry.file, entry.line, entry.order));
-    let dated = entries
-        .iter()
-        .filter_map(|entry| entry.record_time)
-        .filter(|time| time.has_date);
+    let dated = entries.iter().filter_map(|entry| entry.record_time).filter(|time| time.has_date);
     let start = dated.map(|time| time.ms).min().unwrap_or(0);
     for file in entries.chunk_by_mut(|one, next| one.file == next.file) {
         set_times(file, start);
@@ -203,9 +178,7 @@ pub(super) fn merge(store: &Store) -> Vec<Entry<'_>> {
         entry.id = id;
         entry.member = entry.event.get(Field::Member);
         if !entry.is_from_broker() {
-            let known = members
-                .entry((entry.group, entry.event.writer()))
-                .or_insert(None);
+            let known = members.entry((entry.group, entry.event.writer())).or_insert(None);
             entry.member = entry.member.or(*known);
             *known = entry.member;
         }
@@ -225,10 +198,7 @@ fn set_times(file: &mut [Entry<'_>], start: i64) {
             }
         })
     };
-    let mut previous = file
-        .iter()
-        .find_map(|entry| resolve(entry, start))
-        .unwrap_or(start);
+    let mut previous = file.iter().find_map(|entry| resolve(entry, start)).unwrap_or(start);
     let mut direction = 0;
     for entry in file.iter_mut() {
         entry.at = resolve(entry, previous).unwrap_or(previous);
@@ -264,25 +234,17 @@ fn clues(event: &Event) -> impl Iterator<Item = Clue<'_>> {
 
 /// Gives a line without a group the only group that one of its clues points to.
 fn infer_groups<'a>(entries: &mut [Entry<'a>], store: &'a Store) {
-    let named = entries
-        .iter()
-        .filter_map(|entry| Some((entry.event, entry.group?)));
+    let named = entries.iter().filter_map(|entry| Some((entry.event, entry.group?)));
     let logged = named.flat_map(|(event, group)| clues(event).map(move |clue| (clue, group)));
     let properties = store.settings().filter(|settings| !settings.is_dump);
     let set =
         properties.filter_map(|settings| Some((Clue::Settings, settings.get(Setting::Group)?)));
     let dumped = store.settings().filter_map(|settings| {
-        Some((
-            Clue::Process((settings.file, 0)),
-            settings.get(Setting::Group)?,
-        ))
+        Some((Clue::Process((settings.file, 0)), settings.get(Setting::Group)?))
     });
     let mut owners = BTreeMap::new();
     for (clue, group) in logged.chain(set).chain(dumped) {
-        owners
-            .entry(clue)
-            .or_insert(Some(group))
-            .take_if(|owner| *owner != group);
+        owners.entry(clue).or_insert(Some(group)).take_if(|owner| *owner != group);
     }
     let with_client_ids: BTreeSet<_> = entries
         .iter()

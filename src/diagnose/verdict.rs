@@ -35,9 +35,7 @@ impl Investigation {
             unchecked.extend(checks.into_iter().map(Note::UncheckedInTables));
         }
         let has_only_properties = self.has_only(FileKind::Settings)
-            && store
-                .settings()
-                .any(|settings| !settings.is_dump && settings.is_checkable());
+            && store.settings().any(|settings| !settings.is_dump && settings.is_checkable());
         let has_operation = entries.iter().any(shows_operation) || snapshots.shows_operation();
 
         self.doubts = self.find_doubts(snapshots, &gaps, &unchecked);
@@ -166,9 +164,7 @@ fn time_notes(entries: &[Entry<'_>], names: &Names<'_>) -> Vec<Note> {
         let (count, is_timed, is_ambiguous) = files.entry(entry.file).or_default();
         *count += 1;
         *is_timed |= entry.record_time.is_some();
-        *is_ambiguous |= entry
-            .record_time
-            .is_some_and(|time| time.has_ambiguous_zone);
+        *is_ambiguous |= entry.record_time.is_some_and(|time| time.has_ambiguous_zone);
     }
     let mut notes = Vec::new();
     for (file, (count, is_timed, is_ambiguous)) in files {
@@ -184,25 +180,18 @@ fn time_notes(entries: &[Entry<'_>], names: &Names<'_>) -> Vec<Note> {
 
 /// Notes the first sessions of several groups that expired within a default heartbeat interval.
 fn shared_expiry(entries: &[Entry<'_>]) -> Option<Note> {
-    let expired: Vec<_> = entries
-        .iter()
-        .filter(|entry| entry.signal() == Signal::SessionExpired)
-        .collect();
-    expired
-        .chunk_by(|one, next| next.at - one.at <= 3_000)
-        .find_map(|run| {
-            let groups: BTreeSet<_> = run.iter().filter_map(|entry| entry.group).collect();
-            let (time, groups) = (run.first()?.time?, u64_of(groups.len()));
-            (groups > 1).then_some(Note::SharedExpiry { time, groups })
-        })
+    let expired: Vec<_> =
+        entries.iter().filter(|entry| entry.signal() == Signal::SessionExpired).collect();
+    expired.chunk_by(|one, next| next.at - one.at <= 3_000).find_map(|run| {
+        let groups: BTreeSet<_> = run.iter().filter_map(|entry| entry.group).collect();
+        let (time, groups) = (run.first()?.time?, u64_of(groups.len()));
+        (groups > 1).then_some(Note::SharedExpiry { time, groups })
+    })
 }
 
 fn shows_operation(entry: &Entry<'_>) -> bool {
     entry.is_from_broker()
-        || matches!(
-            entry.signal(),
-            Signal::Joined | Signal::Stable | Signal::Left
-        )
+        || matches!(entry.signal(), Signal::Joined | Signal::Stable | Signal::Left)
 }
 
 /// The lines and settings that were not checked.

@@ -41,69 +41,33 @@ pub fn draw(frame: Frame, blockages: &[Blockage]) -> Option<Figure> {
         ),
     };
     let (is_narrow, room) = (frame.width < NARROW_WIDTH, frame.width - 2 * PADDING);
-    let width = if is_narrow {
-        room
-    } else {
-        (room - 2 * ARROW_LENGTH) / 3
-    };
+    let width = if is_narrow { room } else { (room - 2 * ARROW_LENGTH) / 3 };
     let (links, inner) = (links(frame, first), width - 2 * INSET);
     let mut figure = Figure::new(Subject::Picture, Area::default());
-    figure.description = links
-        .iter()
-        .map(|(title, text)| format!("{title}: {text} "))
-        .collect();
+    figure.description = links.iter().map(|(title, text)| format!("{title}: {text} ")).collect();
     let heading = Text::new(frame.say(heading)).size(HEADING_SIZE).bold();
     figure.add(heading.wrap(room, 1).at(PADDING, HEADING_HEIGHT / 2));
 
     let texts = links.map(|(title, text)| {
-        (
-            Text::new(title).bold().fit(inner),
-            Text::new(text).wrap(inner, LINES_MAX),
-        )
+        (Text::new(title).bold().fit(inner), Text::new(text).wrap(inner, LINES_MAX))
     });
     let height = 2 * INSET + LINE_HEIGHT + texts.iter().map(|(_, text)| text.height()).max()?;
     let areas @ [source, middle, broker] = [0, 1, 2].map(|index| match is_narrow {
-        true => Area::new(
-            PADDING,
-            HEADING_HEIGHT + index * (height + ARROW_LENGTH),
-            width,
-            height,
-        ),
-        false => Area::new(
-            PADDING + index * (width + ARROW_LENGTH),
-            HEADING_HEIGHT,
-            width,
-            height,
-        ),
+        true => Area::new(PADDING, HEADING_HEIGHT + index * (height + ARROW_LENGTH), width, height),
+        false => Area::new(PADDING + index * (width + ARROW_LENGTH), HEADING_HEIGHT, width, height),
     });
     let arrow = |from: Area, to: Area| match is_narrow {
         true => Line::straight((from.centre_x(), from.bottom()), (to.centre_x(), to.y)),
         false => Line::straight((from.right(), from.centre_y()), (to.x, to.centre_y())),
     };
     figure.add(Shape::rect(source, CHIP_RADIUS).stroke(Colour::HATCH, 1));
-    figure.add(
-        Shape::rect(middle, CHIP_RADIUS)
-            .fill(fill)
-            .stroke(ink, 1)
-            .class("blockage"),
-    );
+    figure.add(Shape::rect(middle, CHIP_RADIUS).fill(fill).stroke(ink, 1).class("blockage"));
     figure.add(Shape::rect(broker, CHIP_RADIUS).stroke(ink, 2).dashed());
-    figure.shapes.extend(
-        arrow(source, middle)
-            .style(Colour::OUTLINE, 2)
-            .arrow("reaches"),
-    );
-    figure.shapes.extend(
-        arrow(middle, broker)
-            .style(ink, 2)
-            .dashed_if(true)
-            .arrow("waits"),
-    );
+    figure.shapes.extend(arrow(source, middle).style(Colour::OUTLINE, 2).arrow("reaches"));
+    figure.shapes.extend(arrow(middle, broker).style(ink, 2).dashed_if(true).arrow("waits"));
     for ((title, text), area) in texts.into_iter().zip(areas) {
         let (x, y) = (area.x + INSET, area.y + INSET + LINE_HEIGHT / 2);
-        figure
-            .shapes
-            .extend([title.at(x, y), text.at(x, y + LINE_HEIGHT)]);
+        figure.shapes.extend([title.at(x, y), text.at(x, y + LINE_HEIGHT)]);
     }
     let mut bottom = broker.bottom() + INSET;
     if let Some(more) = counted(more, others.len()) {
@@ -119,43 +83,22 @@ pub fn draw(frame: Frame, blockages: &[Blockage]) -> Option<Figure> {
 
 fn links(frame: Frame, blockage: &Blockage) -> [Link; 3] {
     match blockage {
-        Blockage::Marker {
-            transaction,
-            is_commit,
-            coordinator,
-            recipient,
-            groups,
-        } => {
+        Blockage::Marker { transaction, is_commit, coordinator, recipient, groups } => {
             let duty = Message::new(keys::BLOCKAGE_COORDINATES)
                 .with("transaction", shown(transaction))
                 .with("count", u64_of(groups.len()))
-                .with(
-                    "groups",
-                    first_few(groups.iter().map(|id| shown(id)), NAMES_MAX),
-                );
-            let marker = if *is_commit {
-                keys::BLOCKAGE_COMMIT
-            } else {
-                keys::BLOCKAGE_ABORT
-            };
+                .with("groups", first_few(groups.iter().map(|id| shown(id)), NAMES_MAX));
+            let marker = if *is_commit { keys::BLOCKAGE_COMMIT } else { keys::BLOCKAGE_ABORT };
             [
                 (
-                    coordinator
-                        .as_deref()
-                        .map_or_else(|| frame.say(keys::FIGURE_NO_BROKER), shown),
+                    coordinator.as_deref().map_or_else(|| frame.say(keys::FIGURE_NO_BROKER), shown),
                     frame.say(duty),
                 ),
                 (frame.say(marker), frame.say(keys::BLOCKAGE_QUEUED)),
                 (shown(recipient), frame.say(keys::BLOCKAGE_RECIPIENT)),
             ]
         }
-        Blockage::Leaderless {
-            topic,
-            partition,
-            holds_offsets,
-            down,
-            running,
-        } => {
+        Blockage::Leaderless { topic, partition, holds_offsets, down, running } => {
             let (clients, effect) = match holds_offsets {
                 true => (keys::BLOCKAGE_GROUPS, keys::BLOCKAGE_NO_COMMIT),
                 false => (keys::BLOCKAGE_CLIENTS, keys::BLOCKAGE_NO_ACCESS),
@@ -164,16 +107,11 @@ fn links(frame: Frame, blockage: &Blockage) -> [Link; 3] {
                 let names = first_few(ids.iter().map(|id| format!("broker-{id}")), NAMES_MAX);
                 Some(frame.say(Message::new(key).naming("brokers", names)?))
             };
-            let replicas = [
-                naming(keys::BLOCKAGE_DOWN, down),
-                naming(keys::BLOCKAGE_RUNNING, running),
-            ];
+            let replicas =
+                [naming(keys::BLOCKAGE_DOWN, down), naming(keys::BLOCKAGE_RUNNING, running)];
             [
                 (frame.say(clients), frame.say(effect)),
-                (
-                    shown(&format!("{topic}-{partition}")),
-                    frame.say(keys::BLOCKAGE_NO_LEADER),
-                ),
+                (shown(&format!("{topic}-{partition}")), frame.say(keys::BLOCKAGE_NO_LEADER)),
                 (
                     frame.say(keys::BLOCKAGE_REPLICAS),
                     Vec::from_iter(replicas.into_iter().flatten()).join(" "),

@@ -52,31 +52,16 @@ fn with_rows(frame: Frame, overview: &Overview, names: [&str; 2], count: usize) 
     let indent = i32::from(frame.width >= NARROW_WIDTH) * room / 5;
     let (left, width) = (PADDING + indent, (room - indent - PADDING) / 2);
     let columns = [left, left + width + PADDING];
-    let mut pen = Pen {
-        frame,
-        columns,
-        width,
-        figure: Figure::default(),
-    };
+    let mut pen = Pen { frame, columns, width, figure: Figure::default() };
     let sides = [keys::FIGURE_COPIES_BEFORE, keys::FIGURE_COPIES_AFTER];
     let mut head = Figure::default();
-    for (((x, side), name), time) in columns
-        .into_iter()
-        .zip(sides)
-        .zip(names)
-        .zip(&overview.times)
+    for (((x, side), name), time) in columns.into_iter().zip(sides).zip(names).zip(&overview.times)
     {
         let title = frame.say(Message::new(side).with("name", shown(name)));
         let time = Text::new(frame.say(time.clone())).dim().wrap(width, 2);
         head.description.extend([&title, ", ", &time.plain(), ". "]);
         head.area.height = head.area.height.max(TITLE_HEIGHT + time.height());
-        head.add(
-            Text::new(title)
-                .size(HEADING_SIZE)
-                .bold()
-                .fit(width)
-                .at(x, TITLE_Y),
-        );
+        head.add(Text::new(title).size(HEADING_SIZE).bold().fit(width).at(x, TITLE_Y));
         head.add(time.at(x, TIME_Y));
     }
     pen.push(head);
@@ -95,10 +80,7 @@ fn with_rows(frame: Frame, overview: &Overview, names: [&str; 2], count: usize) 
         let values = rows.filter_map(|row| row.before.value.max(row.after.value));
         pen.panel(panel, limit, values.max().unwrap_or_default());
     }
-    pen.note(counted(
-        keys::FIGURE_COPIES_OMITTED,
-        overview.omitted_panels,
-    ));
+    pen.note(counted(keys::FIGURE_COPIES_OMITTED, overview.omitted_panels));
 
     let mut figure = pen.figure;
     figure.area = Area::new(0, 0, frame.width, figure.area.height + BOTTOM_MARGIN);
@@ -118,12 +100,7 @@ struct Pen {
 
 impl Pen {
     fn push(&mut self, mut part: Figure) {
-        part.area = Area::new(
-            0,
-            self.figure.area.height,
-            self.frame.width,
-            part.area.height,
-        );
+        part.area = Area::new(0, self.figure.area.height, self.frame.width, part.area.height);
         self.figure.area.height = part.area.bottom();
         self.figure.parts.push(part);
     }
@@ -152,18 +129,12 @@ impl Pen {
             Measure::Lags => keys::FIGURE_COPIES_LAGS.into(),
             Measure::Brokers => keys::FIGURE_COPIES_BROKERS.into(),
         });
-        self.line(
-            Text::new(title).size(HEADING_SIZE).bold(),
-            PANEL_TITLE_MARGIN,
-        );
+        self.line(Text::new(title).size(HEADING_SIZE).bold(), PANEL_TITLE_MARGIN);
         let (drawn, rest) = rows.split_at(limit.min(rows.len()));
         for row in drawn {
             self.row(row, most);
         }
-        let affected = rest
-            .iter()
-            .map(|row| u32::from(row.tone.is_some()))
-            .sum::<u32>();
+        let affected = rest.iter().map(|row| u32::from(row.tone.is_some())).sum::<u32>();
         let more = counted(keys::FIGURE_COPIES_MORE, rest.len());
         self.note(more.map(|more| more.with("affected", affected)));
     }
@@ -182,23 +153,15 @@ impl Pen {
         };
         let old = self.label(row.before, None);
         let new = self.label(row.after, row.before.value);
-        let [old, new] = [
-            Text::new(old).dim(),
-            Text::new(new).colour(ink).bold_if(row.tone.is_some()),
-        ]
-        .map(|text| text.wrap(self.width, VALUE_LINES_MAX));
+        let [old, new] =
+            [Text::new(old).dim(), Text::new(new).colour(ink).bold_if(row.tone.is_some())]
+                .map(|text| text.wrap(self.width, VALUE_LINES_MAX));
         let base = y + 2 + old.height().max(new.height());
-        let mut part = Figure::new(
-            Subject::Picture,
-            Area::new(0, 0, 0, base + BAR_ROW_HEIGHT - top),
-        );
+        let mut part =
+            Figure::new(Subject::Picture, Area::new(0, 0, 0, base + BAR_ROW_HEIGHT - top));
         part.description = format!("{}: {} → {}", row.name, old.plain(), new.plain());
-        let band = Area::new(
-            BAND_INSET,
-            top,
-            self.frame.width - BAND_MARGINS_WIDTH,
-            part.area.height - 2,
-        );
+        let band =
+            Area::new(BAND_INSET, top, self.frame.width - BAND_MARGINS_WIDTH, part.area.height - 2);
         part.add(Shape::rect(band, CHIP_RADIUS).fill(soft));
         let name = Text::new(&row.name).bold().colour(ink).fit(name_width);
         part.shapes.extend([
@@ -207,10 +170,7 @@ impl Pen {
             new.at(right, y + ROW_TEXT_Y),
         ]);
         let rect = |x, value| {
-            Shape::rect(
-                Area::new(x, base, scaled(value, most, self.width), BAR_HEIGHT),
-                3,
-            )
+            Shape::rect(Area::new(x, base, scaled(value, most, self.width), BAR_HEIGHT), 3)
         };
         if let Some(before) = row.before.value {
             part.add(rect(left, before).fill(Colour::OUTLINE).class("before"));
@@ -218,11 +178,8 @@ impl Pen {
                 part.add(rect(right, before).stroke(bar, 1).dashed().class("gone"));
             }
         }
-        part.shapes.extend(
-            row.after
-                .value
-                .map(|after| rect(right, after).fill(bar).class("after")),
-        );
+        part.shapes
+            .extend(row.after.value.map(|after| rect(right, after).fill(bar).class("after")));
         self.push(part);
     }
 

@@ -92,26 +92,13 @@ pub fn draw_activity(frame: Frame, activity: &Activity) -> Option<Figure> {
     let most = LANES_MAX - usize::from(activity.timer.is_some());
     let omitted = lanes.drain(most.min(lanes.len())..).count();
     lanes.sort_by_key(|(lane, _)| lane.name.is_none());
-    let named = Vec::from_iter(
-        lanes
-            .iter()
-            .flat_map(|(_, periods)| partitions(frame, periods)),
-    );
-    let mut lists = lanes
-        .iter()
-        .flat_map(|(_, periods)| periods)
-        .flat_map(|one| &one.partitions);
+    let named = Vec::from_iter(lanes.iter().flat_map(|(_, periods)| partitions(frame, periods)));
+    let mut lists = lanes.iter().flat_map(|(_, periods)| periods).flat_map(|one| &one.partitions);
     let is_split = lists.all(|(count, names)| *count == names.len())
         && named.len() <= PARTITION_ROWS_MAX
         && lanes.len() <= SPLIT_LANES_MAX;
-    let widths = named
-        .iter()
-        .map(|(_, name)| Text::name(name).width() + PARTITION_EXTRA_WIDTH);
-    let indent = widths
-        .max()
-        .filter(|_| is_split)
-        .unwrap_or(0)
-        .min(frame.width / 4);
+    let widths = named.iter().map(|(_, name)| Text::name(name).width() + PARTITION_EXTRA_WIDTH);
+    let indent = widths.max().filter(|_| is_split).unwrap_or(0).min(frame.width / 4);
     let mut ends = lanes.iter().filter_map(|(_, periods)| periods.last());
     let is_open = frame.width > 5 * OPEN_END && ends.any(|last| last.state >= State::Failing);
     let right = frame.width - INSET - if is_open { OPEN_END } else { INSET };
@@ -150,25 +137,13 @@ pub fn draw_activity(frame: Frame, activity: &Activity) -> Option<Figure> {
 
 /// The evidence and its timer with some time around them, or else all lines.
 fn window(activity: &Activity) -> Option<(i64, i64)> {
-    let start = activity
-        .timer
-        .map(|timer| timer.expired_at.saturating_sub_unsigned(timer.ms));
+    let start = activity.timer.map(|timer| timer.expired_at.saturating_sub_unsigned(timer.ms));
     let marks = activity.evidence.iter().map(|(at, ..)| *at).chain(start);
     let periods = activity.lanes.iter().flat_map(|lane| &lane.periods);
-    let all = periods
-        .flat_map(|one| [one.from, one.to])
-        .chain(marks.clone());
+    let all = periods.flat_map(|one| [one.from, one.to]).chain(marks.clone());
     let (first, last) = (all.clone().min()?, all.max()?);
-    let (from, to) = marks
-        .clone()
-        .min()
-        .zip(marks.max())
-        .unwrap_or((first, last));
-    let margin = ((to - from) / 4).max(if from < to {
-        MARGIN_MS_MIN
-    } else {
-        INSTANT_MARGIN_MS
-    });
+    let (from, to) = marks.clone().min().zip(marks.max()).unwrap_or((first, last));
+    let margin = ((to - from) / 4).max(if from < to { MARGIN_MS_MIN } else { INSTANT_MARGIN_MS });
     (first < last).then(|| (first.max(from - margin), last.min(to + margin)))
 }
 
@@ -244,9 +219,7 @@ impl Chart<'_> {
         let cuts = Vec::from_iter(cuts.map(|x| x.clamp(area.x, area.right())));
         let parts = [area.x].into_iter().chain(cuts.clone());
         let parts = parts.zip(cuts.into_iter().chain([area.right()]));
-        let (left, right) = parts
-            .max_by_key(|(left, right)| right - left)
-            .unwrap_or_default();
+        let (left, right) = parts.max_by_key(|(left, right)| right - left).unwrap_or_default();
         let text = texts
             .iter()
             .map(Text::new)
@@ -268,10 +241,7 @@ impl Chart<'_> {
         }
         let name = parts.join(" · ");
         let held = periods.iter().rev().find_map(|one| self.held(one));
-        let states = periods
-            .iter()
-            .take(DESCRIBED_PERIODS_MAX)
-            .map(|one| self.word(one.state));
+        let states = periods.iter().take(DESCRIBED_PERIODS_MAX).map(|one| self.word(one.state));
         let mut told = Vec::from_iter(states.chain(held.clone()));
         told.dedup();
         self.figure.description += &format!("{name}: {}. ", told.join(", "));
@@ -282,11 +252,8 @@ impl Chart<'_> {
             x < room - PARTITIONS_WIDTH_MIN
                 && (!is_split || partitions(self.frame, periods).is_empty())
         }) {
-            let text = self
-                .frame
-                .say(Message::new(keys::FIGURE_LOG_LAST).with("partitions", held));
-            self.figure
-                .add(Text::new(text).dim().wrap(room - x, 1).at(x, y));
+            let text = self.frame.say(Message::new(keys::FIGURE_LOG_LAST).with("partitions", held));
+            self.figure.add(Text::new(text).dim().wrap(room - x, 1).at(x, y));
         }
         self.figure.add(name.at(INSET, y).class("lane"));
         self.y += ROW;
@@ -308,17 +275,14 @@ impl Chart<'_> {
         let name = say(keys::FIGURE_LOG_TIMER, timer.ms).with("setting", timer.setting);
         let name = frame.say(name.with("basis", <&str>::from(timer.basis)));
         self.figure.description += &format!("{name}. ");
-        let text = Text::new(name)
-            .dim()
-            .wrap(frame.width - 2 * INSET, TIMER_LINES_MAX);
+        let text = Text::new(name).dim().wrap(frame.width - 2 * INSET, TIMER_LINES_MAX);
         let top = self.y + TIMER_TEXT_Y;
         self.y += text.height() + TIMER_EXTRA_HEIGHT;
         let area = self.band(end.saturating_sub_unsigned(timer.ms), end);
         let left = (area.centre_x() - text.width() / 2).min(frame.width - INSET - text.width());
         self.figure.add(text.at(left.max(INSET), top));
         let bracket = Shape::path(format!("M{} {}v-6h{}v6", area.x, self.y - 2, area.width));
-        self.figure
-            .add(bracket.stroke(Colour::DIM, 1).class("timer"));
+        self.figure.add(bracket.stroke(Colour::DIM, 1).class("timer"));
         if timer.basis == Basis::Bound {
             return;
         }
@@ -331,8 +295,7 @@ impl Chart<'_> {
         let text = say(keys::FIGURE_LOG_SILENCE, timer.ms + over).with("kind", kind);
         let start = end.saturating_sub_unsigned(timer.ms);
         let area = self.band(start, end.saturating_add_unsigned(over));
-        self.figure
-            .add(Shape::rect(area, 0).fill(Colour::WARNING_SOFT));
+        self.figure.add(Shape::rect(area, 0).fill(Colour::WARNING_SOFT));
         self.label(area, &[frame.say(text)]);
         self.rows.push(self.y);
         self.y += ROW + ROW_GAP;
@@ -345,8 +308,7 @@ impl Chart<'_> {
         self.figure.add(paint(State::Unknown, track));
         if let Some((_, name)) = partition {
             let name = Text::name(name).dim().fit(left - INSET - PARTITION_GAP);
-            self.figure
-                .add(name.at(INSET, y + ROW / 2).class("partition"));
+            self.figure.add(name.at(INSET, y + ROW / 2).class("partition"));
         }
         let has = |one: &&&Period| match (partition, &one.partitions) {
             _ if one.state == State::Unknown => false,
@@ -355,10 +317,7 @@ impl Chart<'_> {
             _ => true,
         };
         let mut bands = Vec::from_iter(
-            periods
-                .iter()
-                .filter(has)
-                .map(|one| (self.band(one.from, one.to), one)),
+            periods.iter().filter(has).map(|one| (self.band(one.from, one.to), one)),
         );
         bands.sort_by_key(|(_, one)| one.state);
         bands.dedup_by_key(|(area, one)| (*area, one.state));
@@ -419,10 +378,7 @@ impl Chart<'_> {
             let centre = x.max(free).min(last);
             free = centre + BADGE_PITCH;
             taken.push(centre - BADGE / 2 - 2..centre + BADGE / 2 + 2);
-            let lines = self
-                .rows
-                .iter()
-                .map(|top| ((x, *top), (x, top + ROW + ROW_GAP)));
+            let lines = self.rows.iter().map(|top| ((x, *top), (x, top + ROW + ROW_GAP)));
             for (from, to) in lines.chain([((x, self.y), (centre, y - BADGE_LINE_LIFT))]) {
                 let line = Line::straight(from, to).style(Colour::INK, 1);
                 self.figure.add(line.shape());
@@ -460,16 +416,10 @@ impl Chart<'_> {
         let x = |at: &i64| left + scaled(at.abs_diff(first), span, self.frame.width - INSET - left);
         for x in BTreeSet::from_iter(times.iter().map(x)) {
             let mark = Shape::rect(
-                Area::new(
-                    x,
-                    self.y + REPEAT_MARK_INSET,
-                    2,
-                    ROW - REPEAT_MARK_MARGINS_HEIGHT,
-                ),
+                Area::new(x, self.y + REPEAT_MARK_INSET, 2, ROW - REPEAT_MARK_MARGINS_HEIGHT),
                 0,
             );
-            self.figure
-                .add(mark.fill(Colour::ERROR_LINE).class("repeat"));
+            self.figure.add(mark.fill(Colour::ERROR_LINE).class("repeat"));
         }
         self.figure.add(text.at(INSET, self.y + ROW / 2));
         self.y += ROW + ROW_GAP;
@@ -480,11 +430,8 @@ impl Chart<'_> {
         let more = Message::new(keys::FIGURE_LOG_MORE).with("count", u64_of(omitted));
         let mut notes = Vec::from_iter((omitted > 0).then_some(more));
         notes.extend((!activity.is_timed).then(|| keys::FIGURE_LOG_UNTIMED.into()));
-        let swatch = |&state| {
-            Entry::swatch(Text::new(self.word(state)), move |shape| {
-                paint(state, shape)
-            })
-        };
+        let swatch =
+            |&state| Entry::swatch(Text::new(self.word(state)), move |shape| paint(state, shape));
         let unlabelled = self.states.iter().rev().filter(|(_, has)| !**has);
         let mut entries = Vec::from_iter(unlabelled.map(|(state, _)| swatch(state)));
         entries.extend(self.ticks.iter().map(|&state| {

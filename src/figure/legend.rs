@@ -33,9 +33,7 @@ pub(super) fn legend_in<M>(
     let mut items = Vec::new();
     for (marks, label) in labels {
         let indent = px(marks.len()) * SYMBOL_WIDTH;
-        let text = Text::new(label)
-            .dim()
-            .wrap(room.width - indent, LABEL_LINES_MAX);
+        let text = Text::new(label).dim().wrap(room.width - indent, LABEL_LINES_MAX);
         if x > room.x && x + indent + text.width() > room.right() {
             (x, y) = (room.x, bottom);
         }
@@ -53,8 +51,5 @@ pub(super) fn legend_in<M>(
         (x, bottom) = (area.right() + GAP, bottom.max(area.bottom()));
     }
     let height = bottom - room.y;
-    Figure {
-        parts: items,
-        ..Figure::new(Subject::Legend, Area { height, ..room })
-    }
+    Figure { parts: items, ..Figure::new(Subject::Legend, Area { height, ..room }) }
 }

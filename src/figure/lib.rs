@@ -116,11 +116,7 @@ pub enum Subject {
     /// An area whose horizontal axis is the timeline.
     Track,
     /// An action or a phase on the timeline.
-    Segment {
-        index: usize,
-        is_phase: bool,
-        is_current: bool,
-    },
+    Segment { index: usize, is_phase: bool, is_current: bool },
 }
 
 /// The room for a figure, and its language.
@@ -148,27 +144,16 @@ impl Parts<'_> {
 
 impl Figure {
     fn new(subject: Subject, area: Area) -> Self {
-        Self {
-            subject,
-            area,
-            ..Self::default()
-        }
+        Self { subject, area, ..Self::default() }
     }
 
     /// The name of a run, above a figure that has no room for it.
     #[must_use]
     pub fn heading(text: &str, width: i32) -> Self {
-        let mut heading = Self::new(
-            Subject::Picture,
-            Area::new(0, 0, width, draw::RUN_TITLE_HEIGHT),
-        );
-        heading.add(
-            draw::Text::new(text)
-                .size(draw::RUN_TITLE_SIZE)
-                .bold()
-                .wrap(width, 1)
-                .at(0, 12),
-        );
+        let mut heading =
+            Self::new(Subject::Picture, Area::new(0, 0, width, draw::RUN_TITLE_HEIGHT));
+        heading
+            .add(draw::Text::new(text).size(draw::RUN_TITLE_SIZE).bold().wrap(width, 1).at(0, 12));
         heading
     }
 

@@ -88,20 +88,16 @@ impl Mark {
         match self {
             Self::Consumer(activity) => vec![consumer(activity, (x, y))],
             Self::Pinned => vec![Shape::icon((x, y), PIN).stroke(Colour::PIN, 1)],
-            Self::OffHash => vec![
-                Shape::icon((x, y), PIN)
-                    .fill(Colour::PIN)
-                    .stroke(Colour::PIN, 1),
-            ],
+            Self::OffHash => {
+                vec![Shape::icon((x, y), PIN).fill(Colour::PIN).stroke(Colour::PIN, 1)]
+            }
             Self::Revoked => vec![Shape::rect(Area::new(x, y - 7, 1, 14), 0).fill(Colour::INK)],
             Self::Unprocessed => {
                 vec![Shape::icon((x, y), "M-8 6l10 -12l6 12z").fill(Colour::ERROR_LINE)]
             }
-            Self::Committed => vec![
-                Line::straight((x, y - 7), (x, y + 7))
-                    .style(Colour::INK, 2)
-                    .shape(),
-            ],
+            Self::Committed => {
+                vec![Line::straight((x, y - 7), (x, y + 7)).style(Colour::INK, 2).shape()]
+            }
             _ => {
                 let swatch = Area::new(x - SWATCH_WIDTH / 2, y - 6, SWATCH_WIDTH, 12);
                 vec![self.paint(Shape::rect(swatch, 2))]
@@ -116,10 +112,9 @@ impl Mark {
             Self::Needless => shape.fill(Colour::MOVE_SOFT).stroke(Colour::MOVE, 2),
             Self::Left => shape.stroke(Colour::HATCH, 1),
             Self::Stale => shape.stroke(Colour::OUTLINE, 1).dashes(3, 3),
-            Self::TwoOwners => shape
-                .fill(Colour::ERROR_SOFT)
-                .stroke(Colour::ERROR_LINE, 2)
-                .dashes(9, 3),
+            Self::TwoOwners => {
+                shape.fill(Colour::ERROR_SOFT).stroke(Colour::ERROR_LINE, 2).dashes(9, 3)
+            }
             Self::Unconsumed => shape.pattern(Pattern::Unconsumed),
             Self::NotProcessed => shape.pattern(Pattern::Stalled),
             Self::Duplicate => shape.pattern(Pattern::Duplicate),

@@ -43,11 +43,7 @@ impl Default for Options {
 
 impl Options {
     pub(super) fn frame(&self, height: i32) -> Frame {
-        Frame {
-            width: self.width.into(),
-            height,
-            locale: self.locale,
-        }
+        Frame { width: self.width.into(), height, locale: self.locale }
     }
 }
 
@@ -82,22 +78,16 @@ pub fn parse_options(text: &str, locale: Locale) -> Result<Options, ArgumentErro
             width: node.get("width").map_or(Some(defaults.width), |field| {
                 u16::try_from(field.integer(320..=4_000)?).ok()
             })?,
-            palette: node
-                .get("theme")
-                .map_or(Some(defaults.palette), |field| field.parse())?,
+            palette: node.get("theme").map_or(Some(defaults.palette), |field| field.parse())?,
             locale: node.get("lang").map_or(Some(locale), |field| {
                 Some(match field.parse()? {
                     Language::En => Locale::English,
                     Language::Zh => Locale::Chinese,
                 })
             })?,
-            group: node
-                .get("group")
-                .map_or(Some(None), |field| field.parse().map(Some))?,
+            group: node.get("group").map_or(Some(None), |field| field.parse().map(Some))?,
             at: node.get("at").map_or(Some(None), |field| {
-                Millis::try_from(field.integer(0..=TIME_MAX.into())?)
-                    .ok()
-                    .map(Some)
+                Millis::try_from(field.integer(0..=TIME_MAX.into())?).ok().map(Some)
             })?,
             workload: Workload {
                 produced: rate("producedPerSecond", defaults.workload.produced)?,

@@ -56,15 +56,8 @@ pub fn draw(frame: Frame, overview: &Overview) -> Figure {
     let mut figure = Figure::default();
     let mut y = pen.title(&mut figure);
     let has_leaders = overview.cards.iter().any(|card| card.leaders.is_some());
-    let least = if has_leaders {
-        WIDTH_FOR_LEADERS
-    } else {
-        CARD_WIDTH_MIN
-    };
-    let firsts = overview
-        .cards
-        .iter()
-        .filter_map(|card| card.affected.first());
+    let least = if has_leaders { WIDTH_FOR_LEADERS } else { CARD_WIDTH_MIN };
+    let firsts = overview.cards.iter().filter_map(|card| card.affected.first());
     let widths = firsts.map(|(.., id)| Text::name(id).bold().width() + 2 * INSET);
     let least = widths.fold(least, i32::max).min(WIDTH_FOR_NAMES);
     let columns = slots(width + GAP, least + GAP).max(2);
@@ -93,14 +86,9 @@ pub fn draw(frame: Frame, overview: &Overview) -> Figure {
         let step = (width + GAP) / px(columns);
         for row in cards.chunks(columns) {
             let area = |column| Area::new(PADDING + column * step, y, step - GAP, 0);
-            let parts = Vec::from_iter(
-                (0..)
-                    .zip(row)
-                    .map(|(at, card)| pen.card(card, area(at), names)),
-            );
-            let height = parts
-                .iter()
-                .fold(0, |most, part| part.area.height.max(most));
+            let parts =
+                Vec::from_iter((0..).zip(row).map(|(at, card)| pen.card(card, area(at), names)));
+            let height = parts.iter().fold(0, |most, part| part.area.height.max(most));
             for (mut part, card) in parts.into_iter().zip(row) {
                 part.area.height = height;
                 let mut shape = outline(card, part.area);
@@ -114,10 +102,7 @@ pub fn draw(frame: Frame, overview: &Overview) -> Figure {
         }
     }
     if hidden > 0 {
-        figure.add(
-            pen.count(keys::FIGURE_MORE_BROKERS, hidden)
-                .at(PADDING, y + MORE_BROKERS_Y),
-        );
+        figure.add(pen.count(keys::FIGURE_MORE_BROKERS, hidden).at(PADDING, y + MORE_BROKERS_Y));
         y += LINE_HEIGHT;
     }
 
@@ -135,10 +120,7 @@ fn outline(card: &Card, area: Area) -> Shape {
     match card.state {
         _ if !is_unusual(card) => shape.stroke(Colour::HATCH, 1),
         State::Listed(Health::Draining) => shape.stroke(Colour::OUTLINE, 1).dashed(),
-        _ => shape
-            .fill(Colour::RAISED)
-            .stroke(Colour::OUTLINE, 1)
-            .dashed(),
+        _ => shape.fill(Colour::RAISED).stroke(Colour::OUTLINE, 1).dashed(),
     }
 }
 
@@ -160,10 +142,7 @@ impl Pen<'_> {
     fn title(&self, figure: &mut Figure) -> i32 {
         let cards = || self.overview.cards.iter();
         let brokers = cards().filter(|card| card.broker.is_some());
-        let unlisted = brokers
-            .clone()
-            .filter(|card| card.state == State::Absent)
-            .count();
+        let unlisted = brokers.clone().filter(|card| card.state == State::Absent).count();
         let groups = cards().map(|card| card.affected.len() + card.others).sum();
         let key = if self.overview.is_partial {
             keys::OVERVIEW_PARTIAL
@@ -228,11 +207,7 @@ impl Pen<'_> {
             (None, _) => self.text(keys::OVERVIEW_UNKNOWN),
         };
         let mut words = vec![name.plain()];
-        let ids = self
-            .overview
-            .cards
-            .iter()
-            .flat_map(|card| card.broker.as_deref());
+        let ids = self.overview.cards.iter().flat_map(|card| card.broker.as_deref());
         let name = name.size(HEADING_SIZE).bold().fit_among(room, ids);
         let beside = name.width() + GAP;
         part.add(name.at(x, y).class("broker"));
@@ -245,34 +220,17 @@ impl Pen<'_> {
             y += if fits { 0 } else { LINE_HEIGHT };
             part.add(write(state, if fits { beside } else { 0 }, y, "state"));
         }
-        y += if is_tile {
-            TILE_BODY_OFFSET
-        } else {
-            CARD_BODY_OFFSET
-        };
+        y += if is_tile { TILE_BODY_OFFSET } else { CARD_BODY_OFFSET };
         for group in card.affected.iter().take(names) {
-            let chip = Area::new(
-                area.x + CHIP_MARGIN,
-                y,
-                area.width - CHIP_MARGINS_WIDTH,
-                CHIP_HEIGHT,
-            );
+            let chip =
+                Area::new(area.x + CHIP_MARGIN, y, area.width - CHIP_MARGINS_WIDTH, CHIP_HEIGHT);
             part.parts.extend(self.chip(group, chip));
             y += CHIP_HEIGHT + CHIP_GAP;
         }
         if let Some((line, ..)) = card.affected.get(names) {
-            let key = if is_tile {
-                keys::OVERVIEW_AFFECTED
-            } else {
-                keys::OVERVIEW_MORE
-            };
+            let key = if is_tile { keys::OVERVIEW_AFFECTED } else { keys::OVERVIEW_MORE };
             let more = self.count(key, card.affected.len() - names);
-            part.add(write(
-                more.colour(self.colours(*line).0),
-                0,
-                y + COUNT_Y,
-                "affected",
-            ));
+            part.add(write(more.colour(self.colours(*line).0), 0, y + COUNT_Y, "affected"));
             y += LINE_HEIGHT;
         }
         let key = match (card.affected.len(), card.others) {
@@ -281,12 +239,7 @@ impl Pen<'_> {
             (_, others) => (others > 0 && !is_tile).then_some(keys::OVERVIEW_OTHERS),
         };
         if let Some(key) = key {
-            part.add(write(
-                self.count(key, card.others),
-                0,
-                y + COUNT_Y,
-                "others",
-            ));
+            part.add(write(self.count(key, card.others), 0, y + COUNT_Y, "others"));
             y += LINE_HEIGHT;
         }
         if !is_tile {
@@ -308,18 +261,9 @@ impl Pen<'_> {
         let (x, room) = (area.x + CHIP_PADDING, area.width - CHIP_EXTRA_WIDTH);
         let shape = Shape::rect(area, CHIP_RADIUS).fill(fill);
         // The outline marks the groups that the answer is about.
-        chip.add(if *line == 0 {
-            shape.stroke(ink, 1)
-        } else {
-            shape
-        });
+        chip.add(if *line == 0 { shape.stroke(ink, 1) } else { shape });
         chip.add(Text::name(id).bold().fit(room).at(x, area.y + CHIP_NAME_Y));
-        chip.add(
-            label
-                .colour(ink)
-                .wrap(room, 1)
-                .at(x, area.y + CHIP_EFFECT_Y),
-        );
+        chip.add(label.colour(ink).wrap(room, 1).at(x, area.y + CHIP_EFFECT_Y));
         Some(chip)
     }
 
@@ -335,11 +279,7 @@ impl Pen<'_> {
             return y + CELL;
         }
         for at in 0..count {
-            add(
-                x + px(at % per_row) * CELL,
-                y + px(at / per_row) * CELL,
-                CELL - CELL_GAP,
-            );
+            add(x + px(at % per_row) * CELL, y + px(at / per_row) * CELL, CELL - CELL_GAP);
         }
         y + px(count.div_ceil(per_row)) * CELL
     }

@@ -22,17 +22,11 @@ pub(crate) fn draw(frame: Frame, name: &PhaseName, place: Area) -> Figure {
     let mut label = Figure::new(Subject::Picture, area);
     label.add(Shape::rect(area, HEIGHT / 2).fill(Colour::INK));
     let text = text.colour(Colour::SURFACE);
-    label.add(
-        text.at(area.x + PADDING, area.centre_y())
-            .class("phase-name"),
-    );
+    label.add(text.at(area.x + PADDING, area.centre_y()).class("phase-name"));
     label
 }
 
 /// The place whose label lies within an area, at its top.
 pub(crate) const fn inside(area: Area) -> Area {
-    Area {
-        y: area.y + HEIGHT,
-        ..area
-    }
+    Area { y: area.y + HEIGHT, ..area }
 }

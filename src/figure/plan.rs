@@ -36,18 +36,10 @@ pub fn image(plan: &Plan, draining: &[String], answer: &Answer, options: &Option
 #[must_use]
 pub fn draw(frame: Frame, plan: &Plan) -> Figure {
     // Without an outage, a broker that has groups is running.
-    let loads = plan
-        .steps
-        .iter()
-        .filter(|step| step.unserved == 0)
-        .take(1)
-        .flat_map(|step| &step.load);
+    let loads =
+        plan.steps.iter().filter(|step| step.unserved == 0).take(1).flat_map(|step| &step.load);
     let draining = loads.filter(|load| !load.is_alive && load.groups() > 0);
-    draw_from(
-        frame,
-        plan,
-        &Vec::from_iter(draining.map(|load| load.broker.to_string())),
-    )
+    draw_from(frame, plan, &Vec::from_iter(draining.map(|load| load.broker.to_string())))
 }
 
 /// Like [`draw`], with the brokers that are draining before the first step.
@@ -74,26 +66,17 @@ pub fn draw_from(frame: Frame, plan: &Plan, draining: &[String]) -> Figure {
 /// A state per step. A plan names only the groups that move, so the others have indexes without ids.
 fn placement_of(plan: &Plan, draining: &[String]) -> Placement {
     let mut draining = BTreeSet::from_iter(draining.iter().map(String::as_str));
-    let loads = plan
-        .steps
-        .iter()
-        .flat_map(|step| &step.load)
-        .chain(&plan.load);
+    let loads = plan.steps.iter().flat_map(|step| &step.load).chain(&plan.load);
     let mut brokers = Vec::from_iter(BTreeSet::from_iter(loads.map(|load| load.broker.clone())));
     brokers.sort_by_cached_key(broker_order);
     let lanes = BTreeMap::from_iter(brokers.iter().cloned().zip(0..));
     let lane = |broker: &Option<Arc<str>>| {
-        broker
-            .as_ref()
-            .and_then(|id| lanes.get(id).copied())
-            .unwrap_or(brokers.len())
+        broker.as_ref().and_then(|id| lanes.get(id).copied()).unwrap_or(brokers.len())
     };
     let state_of = |loads: &[Load], draining: &BTreeSet<&str>| {
         let load_of = |id: &Arc<str>| loads.iter().find(|load| load.broker == *id);
         let mut counts = Vec::from_iter(
-            brokers
-                .iter()
-                .map(|id| load_of(id).map_or(0, |load| usize_of(load.groups()))),
+            brokers.iter().map(|id| load_of(id).map_or(0, |load| usize_of(load.groups()))),
         );
         counts.push(usize_of(plan.groups).saturating_sub(counts.iter().sum()));
         let health = |load: &Load| {
@@ -133,34 +116,20 @@ fn placement_of(plan: &Plan, draining: &[String]) -> Placement {
                 if let Some(count) = unnamed.get_mut(from) {
                     *count = count.saturating_sub(1);
                 }
-                first.changes.push(LaneChange {
-                    group: next,
-                    from: None,
-                    to: Some(from),
-                });
+                first.changes.push(LaneChange { group: next, from: None, to: Some(from) });
                 next
             });
-            state.changes.push(LaneChange {
-                group,
-                from: Some(from),
-                to: Some(lane(&moved.to)),
-            });
+            state.changes.push(LaneChange { group, from: Some(from), to: Some(lane(&moved.to)) });
         }
         states.push(state);
     }
-    let stayers = unnamed
-        .into_iter()
-        .enumerate()
-        .flat_map(|(lane, count)| std::iter::repeat_n(lane, count));
-    first.changes.extend(
-        (indexes.len()..)
-            .zip(stayers)
-            .map(|(group, lane)| LaneChange {
-                group,
-                from: None,
-                to: Some(lane),
-            }),
-    );
+    let stayers =
+        unnamed.into_iter().enumerate().flat_map(|(lane, count)| std::iter::repeat_n(lane, count));
+    first.changes.extend((indexes.len()..).zip(stayers).map(|(group, lane)| LaneChange {
+        group,
+        from: None,
+        to: Some(lane),
+    }));
     states.insert(0, first);
     Placement {
         brokers,

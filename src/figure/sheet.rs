@@ -71,11 +71,7 @@ impl Sheet {
         for line in urgency.iter().chain(answer.unlisted_reason()) {
             sheet.note(&text(line));
         }
-        for harm in answer
-            .listed_harms()
-            .into_iter()
-            .flat_map(|(_, harms)| harms)
-        {
+        for harm in answer.listed_harms().into_iter().flat_map(|(_, harms)| harms) {
             let facts = Vec::from_iter(harm.facts.iter().map(text)).join(" ");
             sheet.warning(&format!("{}: {facts}", text(&harm.label)));
         }
@@ -135,10 +131,8 @@ impl Sheet {
     #[must_use]
     pub fn finish(self) -> String {
         let (width, height) = (self.width + 2 * MARGIN, self.bottom + MARGIN / 2);
-        let plain = |tag, text: &str| Element {
-            text: Text::new(text).plain(),
-            ..Element::new(tag)
-        };
+        let plain =
+            |tag, text: &str| Element { text: Text::new(text).plain(), ..Element::new(tag) };
         let ground = Shape::rect(Area::new(0, 0, width, height), 0).fill(Colour::BACKGROUND);
         let head = [
             plain("title", &self.title),

@@ -64,21 +64,12 @@ pub fn of_volume(
     findings: &[Message],
     options: &Options,
 ) -> String {
-    let pinned = view
-        .assignment()
-        .consumer_groups
-        .iter()
-        .map(|entry| entry.group_id.clone());
-    let files = volume
-        .groups
-        .iter()
-        .map(|file| file.group_id.as_str().into());
+    let pinned = view.assignment().consumer_groups.iter().map(|entry| entry.group_id.clone());
+    let files = volume.groups.iter().map(|file| file.group_id.as_str().into());
     let ids: BTreeSet<Arc<str>> = pinned.chain(files).collect();
     let scene = Scene::of_assignment(view, &ids);
-    let shown_options = ClusterOptions {
-        group: Some(group),
-        ..ClusterOptions::new(options.frame(0), &scene)
-    };
+    let shown_options =
+        ClusterOptions { group: Some(group), ..ClusterOptions::new(options.frame(0), &scene) };
     let figure = cluster::draw(&ClusterState::of_assignment(&scene, view), shown_options);
     let title = match view.coordinator(group) {
         Some(broker) if view.serves(broker) => {
@@ -101,10 +92,8 @@ pub fn of_volume(
 pub fn of_kafka_lookup(explanation: &Explanation, options: &Options) -> String {
     let leader = explanation.coordinator.as_deref();
     let detail = match (leader, explanation.served) {
-        (Some(leader), _) => Message::new(keys::FIGURE_LEADER).with(
-            "broker",
-            shown(&orrery_scenario::Flavor::Kafka.broker_name(leader)),
-        ),
+        (Some(leader), _) => Message::new(keys::FIGURE_LEADER)
+            .with("broker", shown(&orrery_scenario::Flavor::Kafka.broker_name(leader))),
         (None, Some(_)) => keys::FIGURE_NO_LEADER.into(),
         (None, None) => keys::FIGURE_LEADER_UNKNOWN.into(),
     };
@@ -115,33 +104,18 @@ pub fn of_kafka_lookup(explanation: &Explanation, options: &Options) -> String {
         (detail, Colour::DIM),
     );
     let frame = options.frame(0);
-    let heading = Area::new(
-        ROUTE_MARGIN,
-        ROUTE_TOP,
-        frame.width - 2 * ROUTE_MARGIN,
-        route::HEADING_HEIGHT,
-    );
+    let heading =
+        Area::new(ROUTE_MARGIN, ROUTE_TOP, frame.width - 2 * ROUTE_MARGIN, route::HEADING_HEIGHT);
     let height = route::boxes_height(heading.width);
     let boxes = Area::new(ROUTE_MARGIN, heading.bottom(), heading.width, height);
-    let mut figure = route.figure(
-        frame,
-        Area::new(0, 0, frame.width, boxes.bottom() + ROUTE_MARGIN),
-    );
+    let mut figure =
+        route.figure(frame, Area::new(0, 0, frame.width, boxes.bottom() + ROUTE_MARGIN));
     figure.add(Shape::panel(figure.area));
     route.draw_heading(frame, heading, ROUTE_FONT_SIZE, &mut figure);
     route.draw_boxes(frame, boxes, false, &mut figure);
-    let findings: Vec<_> = explanation
-        .findings
-        .iter()
-        .map(|finding| finding.message.clone())
-        .collect();
-    image(
-        &explanation.headline,
-        &findings,
-        &figure,
-        &explanation.unchecked,
-        options,
-    )
+    let findings: Vec<_> =
+        explanation.findings.iter().map(|finding| finding.message.clone()).collect();
+    image(&explanation.headline, &findings, &figure, &explanation.unchecked, options)
 }
 
 const fn changes_routing(event: &Event) -> bool {
@@ -163,10 +137,7 @@ pub fn of_scenario(scenario: Scenario, options: &Options) -> Result<String, Mess
     let now = options.at.unwrap_or(end);
     let position = playback.frames_by(now);
     let simulation = Arc::new(playback.state_at(position));
-    let events = playback
-        .events()
-        .get(..playback.events_before(position))
-        .unwrap_or_default();
+    let events = playback.events().get(..playback.events_before(position)).unwrap_or_default();
     let start = playback.frame_state(0, None);
     // A group that was added after the last change of routing has not moved.
     let existing = || {
@@ -191,23 +162,17 @@ pub fn of_scenario(scenario: Scenario, options: &Options) -> Result<String, Mess
     let scene = Scene::new(simulation.system(), start.system(), existing, events)
         .with_causes(changes, events);
     let impact = playback.impact(playback.len());
-    let worst = impact
-        .iter()
-        .rev()
-        .max_by_key(|(_, impact)| ImpactTotals::of([*impact]).unconsumed_ms);
+    let worst =
+        impact.iter().rev().max_by_key(|(_, impact)| ImpactTotals::of([*impact]).unconsumed_ms);
     let group = options.group.as_deref().or(worst.map(|(id, _)| &**id));
-    if let Some(group) = options
-        .group
-        .as_deref()
-        .filter(|id| scene.group(id).is_none() && !impact.contains_key(*id))
+    if let Some(group) =
+        options.group.as_deref().filter(|id| scene.group(id).is_none() && !impact.contains_key(*id))
     {
         return Err(Message::new(keys::FIGURE_UNKNOWN_GROUP).with("group", shown(group)));
     }
     let consumers = status::consumers(&simulation);
     let has_rerouted = playback.assignments().len() > 1
-        || events
-            .iter()
-            .any(|event| matches!(event.what, EventKind::OffsetsLeaderChanged { .. }));
+        || events.iter().any(|event| matches!(event.what, EventKind::OffsetsLeaderChanged { .. }));
     let session = has_rerouted
         .then(|| Session::open(&scenario, Some(now)).and_then(Job::finish))
         .transpose()
@@ -242,10 +207,8 @@ pub fn of_scenario(scenario: Scenario, options: &Options) -> Result<String, Mess
             .with("step", step + 1)
             .with("reason", vec![reason.clone()])
     });
-    for warning in changed_rules(design)
-        .into_iter()
-        .chain(risk)
-        .chain(rejected.take(REJECTED_STEPS_MAX))
+    for warning in
+        changed_rules(design).into_iter().chain(risk).chain(rejected.take(REJECTED_STEPS_MAX))
     {
         sheet.warning(&frame.say(warning));
     }
@@ -253,20 +216,15 @@ pub fn of_scenario(scenario: Scenario, options: &Options) -> Result<String, Mess
         (0, 0),
         &cluster::draw(
             &state,
-            ClusterOptions {
-                group,
-                ..ClusterOptions::new(options.frame(0), &scene)
-            },
+            ClusterOptions { group, ..ClusterOptions::new(options.frame(0), &scene) },
         ),
     )]);
     if let Some(session) = &session {
         draw_placement(session, group, options, &mut sheet);
     }
     if let Some(group) = group.filter(|group| impact.contains_key(*group)) {
-        let (ownership, workload) = (
-            Arc::new(Ownership::with_recovery(&playback, group)),
-            options.workload,
-        );
+        let (ownership, workload) =
+            (Arc::new(Ownership::with_recovery(&playback, group)), options.workload);
         let group_options = GroupOptions {
             frame: options.frame(0),
             now,
@@ -276,21 +234,11 @@ pub fn of_scenario(scenario: Scenario, options: &Options) -> Result<String, Mess
         };
         sheet.figures(&[(
             (0, 0),
-            &group::draw(
-                &GroupState::new(simulation.clone(), events, group),
-                group_options,
-            ),
+            &group::draw(&GroupState::new(simulation.clone(), events, group), group_options),
         )]);
         let frame = options.frame(OWNERSHIP_HEIGHT);
-        let chart = chart::draw(
-            frame,
-            &[Track::new(shown(group), ownership, workload)],
-            workload,
-        );
-        sheet.figures(&[
-            ((0, 0), &chart.figure),
-            ((0, 0), &chart.playhead(frame, now)),
-        ]);
+        let chart = chart::draw(frame, &[Track::new(shown(group), ownership, workload)], workload);
+        sheet.figures(&[((0, 0), &chart.figure), ((0, 0), &chart.playhead(frame, now))]);
     }
     Ok(sheet.finish())
 }
@@ -341,14 +289,9 @@ fn image_with_lead(
     let text = |message: &Message| message.text_in(options.locale).replace('`', "");
     let mut sheet = Sheet::new(&text(title), options.width.into(), options.palette);
     lead.iter().for_each(|line| sheet.note(&text(line)));
-    warnings
-        .iter()
-        .take(WARNINGS_MAX)
-        .for_each(|warning| sheet.warning(&text(warning)));
+    warnings.iter().take(WARNINGS_MAX).for_each(|warning| sheet.warning(&text(warning)));
     if let Some(more @ 1..) = warnings.len().checked_sub(WARNINGS_MAX) {
-        sheet.warning(&text(
-            &Message::new(keys::FIGURE_MORE_WARNINGS).with("count", u64_of(more)),
-        ));
+        sheet.warning(&text(&Message::new(keys::FIGURE_MORE_WARNINGS).with("count", u64_of(more))));
     }
     sheet.figures(&[((0, 0), figure)]);
     notes.iter().for_each(|note| sheet.note(&text(note)));

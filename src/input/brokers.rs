@@ -24,12 +24,10 @@ pub fn resolve_broker(name: &str, known: &[&str]) -> Result<String, ModelError> 
         let mut ids = known.iter().copied().filter(|id| test(id));
         ids.next().filter(|first| ids.all(|other| other == *first))
     });
-    found
-        .map(str::to_owned)
-        .ok_or_else(|| ModelError::UnknownBroker {
-            broker: name.to_owned(),
-            known: known.iter().copied().map(str::to_owned).collect(),
-        })
+    found.map(str::to_owned).ok_or_else(|| ModelError::UnknownBroker {
+        broker: name.to_owned(),
+        known: known.iter().copied().map(str::to_owned).collect(),
+    })
 }
 
 /// The id of a broker to add, spelled like those of the known brokers.
@@ -41,11 +39,8 @@ pub fn new_broker(name: &str, known: &[&str]) -> Result<String, Message> {
         return Ok(id);
     }
     let pod = pod_name(name);
-    let has_known_stem = |id: &&str| {
-        known
-            .iter()
-            .any(|other| split_number(other).0 == split_number(id).0)
-    };
+    let has_known_stem =
+        |id: &&str| known.iter().any(|other| split_number(other).0 == split_number(id).0);
     let mut readings = [name, &pod].into_iter().chain(broker_of_pod(&pod));
     match readings.find(has_known_stem) {
         Some(id) => Ok(id.to_owned()),
@@ -63,9 +58,7 @@ pub fn new_broker(name: &str, known: &[&str]) -> Result<String, Message> {
 pub fn parse_brokers(text: &str) -> Result<Vec<String>, ModelError> {
     if let Ok(count @ 1..) = text.trim().parse::<u64>() {
         within("brokers", count, BROKERS_MAX.into())?;
-        return Ok((0..count)
-            .map(|ordinal| format!("{ID_PREFIX}{ordinal}"))
-            .collect());
+        return Ok((0..count).map(|ordinal| format!("{ID_PREFIX}{ordinal}")).collect());
     }
     Ok(split_names(text).into_iter().map(str::to_owned).collect())
 }
@@ -73,10 +66,7 @@ pub fn parse_brokers(text: &str) -> Result<Vec<String>, ModelError> {
 /// Reduces `pod/NAME` and `NAME.service.namespace:port` to the name in lower case.
 pub fn pod_name(name: &str) -> String {
     let host = name.trim().rsplit('/').next().unwrap_or_default();
-    host.split(['.', ':'])
-        .next()
-        .unwrap_or_default()
-        .to_lowercase()
+    host.split(['.', ':']).next().unwrap_or_default().to_lowercase()
 }
 
 /// `kaas-N` of `<release>-kaas-N`.

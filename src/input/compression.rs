@@ -43,11 +43,7 @@ pub(super) struct Zstd<R> {
 impl<R: BufRead> Zstd<R> {
     pub fn new(source: R) -> Self {
         let frame = FrameDecoder::new();
-        Self {
-            source,
-            frame,
-            has_long_window: false,
-        }
+        Self { source, frame, has_long_window: false }
     }
 
     /// Whether reading failed because a frame needs more memory than the decoder allows.
@@ -69,10 +65,7 @@ impl<R: BufRead> Zstd<R> {
                 length,
                 ..
             })) => {
-                io::copy(
-                    &mut self.source.by_ref().take(length.into()),
-                    &mut io::sink(),
-                )?;
+                io::copy(&mut self.source.by_ref().take(length.into()), &mut io::sink())?;
             }
             started => {
                 self.has_long_window |=

@@ -47,13 +47,7 @@ impl Format {
             return Self::Log;
         }
         let mentioned = || MARKS.into_iter().find(|(key, _)| text.contains(key));
-        match (
-            scanned,
-            text.trim_start_matches('\u{feff}')
-                .trim_start()
-                .bytes()
-                .next(),
-        ) {
+        match (scanned, text.trim_start_matches('\u{feff}').trim_start().bytes().next()) {
             // `{"topic/0":5}`, as old kaas releases wrote offsets.
             (Ok(()), _) if keys.count > 0 && keys.count == keys.partitions => Self::Offsets,
             (Err(_), Some(b'{')) => mentioned().map_or(Self::Unknown, |(_, format)| format),
@@ -137,9 +131,8 @@ impl<'de> Visitor<'de> for &mut KeyScan {
 
     fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<(), A::Error> {
         while let Some(key) = map.next_key::<String>()? {
-            self.format = MARKS
-                .into_iter()
-                .find_map(|(mark, format)| (mark == key).then_some(format));
+            self.format =
+                MARKS.into_iter().find_map(|(mark, format)| (mark == key).then_some(format));
             if self.format.is_some() {
                 break;
             }
@@ -184,14 +177,8 @@ mod tests {
     fn detects_the_format_from_the_content() {
         let cases = [
             (r#"{"scenario":1,"steps":[]}"#, Format::Scenario),
-            (
-                r#"{"assignmentVersion":3,"brokers":[]}"#,
-                Format::Assignment,
-            ),
-            (
-                r#"{"controllerEpoch":1,"consumerGroups":[{"gro"#,
-                Format::Assignment,
-            ),
+            (r#"{"assignmentVersion":3,"brokers":[]}"#, Format::Assignment),
+            (r#"{"controllerEpoch":1,"consumerGroups":[{"gro"#, Format::Assignment),
             (r#"{"offsets":{"t/0":5}}"#, Format::Offsets),
             (r#"{"t/0":5,"t/1":6}"#, Format::Offsets),
             (r#"{"offsets":{"t/0""#, Format::Offsets),
@@ -218,25 +205,14 @@ mod tests {
             let found = file(path.to_owned(), Ok(String::new()));
             assert_eq!(may_belong_to_volume(&found), expected, "{path}");
         }
-        assert!(may_belong_to_volume(&file(
-            "backup".to_owned(),
-            Err("denied".to_owned())
-        )));
+        assert!(may_belong_to_volume(&file("backup".to_owned(), Err("denied".to_owned()))));
     }
 
     #[test]
     fn loose_files_get_their_volume_path() {
         let cases = [
-            (
-                "assignment (1).json",
-                r#"{"assignmentVersion":3}"#,
-                "assignment.json",
-            ),
-            (
-                "orders.json",
-                r#"{"offsets":{}}"#,
-                "__consumer_offsets/orders.json",
-            ),
+            ("assignment (1).json", r#"{"assignmentVersion":3}"#, "assignment.json"),
+            ("orders.json", r#"{"offsets":{}}"#, "__consumer_offsets/orders.json"),
             ("x/orders.json", r#"{"offsets":{}}"#, "x/orders.json"),
             ("notes.txt", "hello", "notes.txt"),
         ];

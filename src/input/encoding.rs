@@ -33,10 +33,7 @@ pub(crate) fn lost_line(bytes: &[u8], text: &str, has_errors: bool) -> Option<Lo
         _ = decoder.decode_to_string_without_replacement(bytes, &mut valid, true);
         line_at(valid.as_bytes(), valid.len())
     });
-    Some(LostLine {
-        number: invalid.into_iter().chain(mixed).min()?,
-        is_mixed: mixed.is_some(),
-    })
+    Some(LostLine { number: invalid.into_iter().chain(mixed).min()?, is_mixed: mixed.is_some() })
 }
 
 /// The line of a position, with any line ending.

@@ -79,19 +79,15 @@ impl InputError {
             Self::Nothing => Message::new(keys::VOLUME_NOTHING),
             Self::Secret => Message::new(keys::VOLUME_SECRET),
             Self::NoArchive => no_archive(Message::new(keys::INPUT_UNKNOWN)),
-            Self::Unsupported {
-                format: OTHER_TABLE,
-            } => Message::new(keys::VOLUME_OTHER_TABLE),
-            Self::Unsupported {
-                format: QUOTED_TABLE,
-            } => Message::new(keys::INPUT_QUOTED_TABLE),
+            Self::Unsupported { format: OTHER_TABLE } => Message::new(keys::VOLUME_OTHER_TABLE),
+            Self::Unsupported { format: QUOTED_TABLE } => Message::new(keys::INPUT_QUOTED_TABLE),
             Self::Unsupported { format: SHORTENED } => Message::new(keys::INPUT_SHORTENED),
             Self::Unsupported { format: WRAPPED } => Message::new(keys::INPUT_WRAPPED),
             Self::Unsupported { format: LONG_ZSTD } => no_archive(keys::INPUT_LONG_WINDOW.into()),
             Self::Unsupported { format: NESTED } => no_archive(keys::INPUT_NESTED.into()),
-            Self::Unsupported {
-                format: format @ (RICH_TEXT | PDF),
-            } => Message::new(keys::INPUT_REFUSED).with("reason", vec![unsupported(format)]),
+            Self::Unsupported { format: format @ (RICH_TEXT | PDF) } => {
+                Message::new(keys::INPUT_REFUSED).with("reason", vec![unsupported(format)])
+            }
             Self::Unsupported { format } => no_archive(unsupported(format)),
             Self::Reencoded => no_archive(Message::new(keys::INPUT_REENCODED)),
             Self::Encoding { line, .. } => Message::new(keys::INPUT_ENCODING).with("line", *line),
@@ -177,9 +173,9 @@ impl Problem {
             Self::Name => new(keys::PROBLEM_NAME),
             Self::LongName { limit } => new(keys::PROBLEM_LONG_NAME).with("limit", limit),
             Self::Twice => new(keys::PROBLEM_TWICE),
-            Self::Size { bytes, limit } => new(keys::PROBLEM_SIZE)
-                .with("bytes", bytes)
-                .with("limit", limit),
+            Self::Size { bytes, limit } => {
+                new(keys::PROBLEM_SIZE).with("bytes", bytes).with("limit", limit)
+            }
             Self::Total { limit } => new(keys::PROBLEM_TOTAL).with("limit", limit),
             Self::Utf8 => new(keys::FILE_NOT_UTF8),
             Self::Utf16 => new(keys::PROBLEM_UTF16),

@@ -94,23 +94,16 @@ fn is_json(text: &str) -> bool {
 fn from_json(text: &str) -> Result<IdList, Message> {
     let strings = |array| json::list(&array, &Path::root(), |id, path| json::string(id, &path));
     let ids = json::parse(text).and_then(strings).map_err(|error| {
-        Message::new(keys::LIST_JSON)
-            .with("line", error.line)
-            .with("reason", vec![error.message])
+        Message::new(keys::LIST_JSON).with("line", error.line).with("reason", vec![error.message])
     })?;
-    Ok(IdList {
-        ids,
-        notes: Vec::new(),
-    })
+    Ok(IdList { ids, notes: Vec::new() })
 }
 
 /// Whether the line is blank, a rule, a comment or a sentence of `kafka-consumer-groups`.
 fn is_remark(line: &str) -> bool {
     let starts = ["# ", "sep=", "Consumer group '", "Warning: ", "Note: "];
     starts.iter().any(|start| line.starts_with(start))
-        || line
-            .chars()
-            .all(|ch| ch.is_whitespace() || "-=+|:,;\"\u{1a}".contains(ch))
+        || line.chars().all(|ch| ch.is_whitespace() || "-=+|:,;\"\u{1a}".contains(ch))
 }
 
 /// The header line of a table.
@@ -127,10 +120,7 @@ struct Header<'a> {
 
 impl<'a> Header<'a> {
     fn find(lines: &[&'a str], is_known: &dyn Fn(&str) -> bool) -> Option<Self> {
-        let candidates = lines
-            .iter()
-            .take(TITLE_LINES_MAX + 1)
-            .take_while(|line| !is_known(line));
+        let candidates = lines.iter().take(TITLE_LINES_MAX + 1).take_while(|line| !is_known(line));
         candidates.enumerate().find_map(|(line, text)| {
             let delimiter = delimiter_of(text);
             let mut names = cells(text, delimiter);
@@ -144,13 +134,7 @@ impl<'a> Header<'a> {
             } else {
                 lines.len() > 1 || has_other_heading(&names)
             };
-            is_header.then_some(Self {
-                text,
-                line,
-                delimiter,
-                names,
-                column,
-            })
+            is_header.then_some(Self { text, line, delimiter, names, column })
         })
     }
 
@@ -164,10 +148,7 @@ impl<'a> Header<'a> {
                 // Kafka's tools repeat the header for each group, with other widths.
                 header = row;
             } else {
-                ids.extend(
-                    self.cell(header, row)
-                        .and_then(|cell| cleaned(&cell, is_known)),
-                );
+                ids.extend(self.cell(header, row).and_then(|cell| cleaned(&cell, is_known)));
             }
         }
         // A spreadsheet's row of sums.
@@ -232,11 +213,7 @@ fn without_header(lines: &[&str], is_known: &dyn Fn(&str) -> bool) -> IdList {
         let mut parts = split_line(line, is_known);
         if let [_, second, ..] = parts.as_slice() {
             let is_row = is_attribute(second) && !is_known(second);
-            note.get_or_insert(if is_row {
-                keys::LIST_FIRST_COLUMN
-            } else {
-                keys::LIST_SEPARATED
-            });
+            note.get_or_insert(if is_row { keys::LIST_FIRST_COLUMN } else { keys::LIST_SEPARATED });
             parts.truncate(if is_row { 1 } else { parts.len() });
         }
         ids.append(&mut parts);
@@ -254,10 +231,7 @@ fn split_line(line: &str, is_known: &dyn Fn(&str) -> bool) -> Vec<String> {
     if parts.len() == 1 && line.split_whitespace().all(is_known) {
         parts = line.split_whitespace().map(str::to_owned).collect();
     }
-    parts
-        .iter()
-        .filter_map(|part| cleaned(part, is_known))
-        .collect()
+    parts.iter().filter_map(|part| cleaned(part, is_known)).collect()
 }
 
 /// Whether a cell is a group's state or type, which marks its line as a row of a table.
@@ -266,33 +240,21 @@ fn is_attribute(cell: &str) -> bool {
 }
 
 fn delimiter_of(line: &str) -> Option<u8> {
-    b"\t;,|"
-        .iter()
-        .copied()
-        .find(|delimiter| line.as_bytes().contains(delimiter))
+    b"\t;,|".iter().copied().find(|delimiter| line.as_bytes().contains(delimiter))
 }
 
 /// Splits a CSV record or, without a delimiter, a line at runs of blanks.
 pub(super) fn cells(line: &str, delimiter: Option<u8>) -> Vec<String> {
     let Some(delimiter) = delimiter else {
-        let cells = line
-            .split("  ")
-            .map(str::trim)
-            .filter(|cell| !cell.is_empty());
+        let cells = line.split("  ").map(str::trim).filter(|cell| !cell.is_empty());
         return cells.map(str::to_owned).collect();
     };
     // Building a CSV reader costs far more than reading one line.
     if !line.contains('"') {
-        return line
-            .split(char::from(delimiter))
-            .map(str::to_owned)
-            .collect();
+        return line.split(char::from(delimiter)).map(str::to_owned).collect();
     }
     let mut builder = csv::ReaderBuilder::new();
-    let reader = builder
-        .has_headers(false)
-        .delimiter(delimiter)
-        .from_reader(line.as_bytes());
+    let reader = builder.has_headers(false).delimiter(delimiter).from_reader(line.as_bytes());
     let record = reader.into_records().flatten().next().unwrap_or_default();
     record.iter().map(str::to_owned).collect()
 }
@@ -305,21 +267,12 @@ fn cleaned(cell: &str, is_known: &dyn Fn(&str) -> bool) -> Option<String> {
     let unquoted = ['"', '\'', '`']
         .into_iter()
         .find_map(|quote| item.strip_prefix(quote)?.strip_suffix(quote));
-    let id = [cell, trimmed]
-        .into_iter()
-        .find(|id| is_known(id))
-        .or(unquoted)
-        .unwrap_or(item);
+    let id = [cell, trimmed].into_iter().find(|id| is_known(id)).or(unquoted).unwrap_or(item);
     (!id.is_empty()).then(|| id.to_owned())
 }
 
 const SEPARATORS: [char; 6] = [',', ';', '\t', '，', '、', '；'];
-const ERROR_STARTS: [&str; 4] = [
-    "Error: ",
-    "error: ",
-    "Error from server",
-    "Exception in thread ",
-];
+const ERROR_STARTS: [&str; 4] = ["Error: ", "error: ", "Error from server", "Exception in thread "];
 const GROUP_HEADINGS: [&str; 6] = ["group", "groupid", "groupname", "消费者组", "消费组", "组"];
 const ATTRIBUTES: [&str; 9] = [
     "Stable",

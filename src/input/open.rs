@@ -89,10 +89,7 @@ async fn read_file(
             opener.stream(&mut from(0), 0).await
         }
         // A zip archive is located from its end, so any data may precede it.
-        other => match (
-            archive::read_zip(source, length, limits, nesting).await,
-            other,
-        ) {
+        other => match (archive::read_zip(source, length, limits, nesting).await, other) {
             (Some(entries), _) => entries.map(|entries| head.noted(Opened::Volume(entries))),
             (None, Signature::Zip) => Err(InputError::cut_at(length)),
             (None, _) => opener.text(&head, &mut from(0), length),
@@ -155,11 +152,9 @@ impl Opened {
             Self::Oversized(problem) if !name.to_lowercase().contains("assignment") => {
                 return Err(InputError::Unread { problem });
             }
-            Self::Oversized(problem) => vec![Entry::new(
-                ASSIGNMENT.to_owned(),
-                FileKind::File,
-                Err(problem),
-            )],
+            Self::Oversized(problem) => {
+                vec![Entry::new(ASSIGNMENT.to_owned(), FileKind::File, Err(problem))]
+            }
             Self::Text(text) => {
                 require_assignment(&text, name)?;
                 return Ok(vec![File {
@@ -168,10 +163,7 @@ impl Opened {
                 }]);
             }
         };
-        Ok(entries
-            .into_iter()
-            .map(|entry| entry.into_file(locale))
-            .collect())
+        Ok(entries.into_iter().map(|entry| entry.into_file(locale)).collect())
     }
 
     /// Whether the input is output of Apache Kafka's admin tools.
@@ -225,15 +217,10 @@ impl Opened {
 
 /// Accepts an assignment, valid or not. Too little content to tell is accepted by its file name.
 fn require_assignment(text: &Text, name: &str) -> Result<(), InputError> {
-    let content = text
-        .text
-        .trim_matches(|ch: char| ch == '\0' || ch.is_whitespace());
+    let content = text.text.trim_matches(|ch: char| ch == '\0' || ch.is_whitespace());
     let is_stub = content.is_empty() || (content.starts_with('{') && !content.contains(':'));
     let unsupported = |format| Err(InputError::Unsupported { format });
-    let header = content
-        .lines()
-        .take(HEADER_LINES)
-        .find(|line| is_header_of_lag(line));
+    let header = content.lines().take(HEADER_LINES).find(|line| is_header_of_lag(line));
     match text.format() {
         Format::Assignment if is_shortened(&text.text) => unsupported(SHORTENED),
         Format::Assignment if is_wrapped(content) => unsupported(WRAPPED),
@@ -265,10 +252,7 @@ const HEADER_LINES: usize = 20;
 /// Whether a line has the headings of a partition, an offset and a lag, in any tool's spelling.
 fn is_header_of_lag(line: &str) -> bool {
     let line = line.to_lowercase();
-    let has = |name| {
-        line.split(|ch: char| !ch.is_alphabetic())
-            .any(|word| word == name)
-    };
+    let has = |name| line.split(|ch: char| !ch.is_alphabetic()).any(|word| word == name);
     ["partition", "offset", "lag"].into_iter().all(has)
         && !line.contains(|ch: char| ch.is_ascii_digit() || "{:".contains(ch))
 }
@@ -285,21 +269,13 @@ impl<'a> Opener<'a> {
         if is_secret(name) {
             return Err(InputError::Secret);
         }
-        Ok(Self {
-            name,
-            limits,
-            nesting,
-            text_bytes: Cell::new(0),
-        })
+        Ok(Self { name, limits, nesting, text_bytes: Cell::new(0) })
     }
 
     /// Reads a stream that is the result of removing `layers` layers of compression.
     async fn stream(&self, source: &mut dyn Read, layers: u32) -> Result<Opened, InputError> {
         let head = Head::read(source, self.name);
-        let mut rest = Rest {
-            source,
-            has_failed: head.has_failed,
-        };
+        let mut rest = Rest { source, has_failed: head.has_failed };
         let mut data = head.data().chain(&mut rest);
         let opened = match head.signature {
             Signature::Gzip | Signature::Zstd if layers == LAYERS_MAX => Err(InputError::NoArchive),
@@ -318,15 +294,9 @@ impl<'a> Opener<'a> {
                 Err(InputError::NotText)
             }
             Signature::Tar => {
-                let limit = if layers == 0 {
-                    u64::MAX
-                } else {
-                    self.limits.unpacked_bytes
-                };
+                let limit = if layers == 0 { u64::MAX } else { self.limits.unpacked_bytes };
                 let tar = &mut buffered(data.take(limit.saturating_add(1)));
-                archive::read_tar(tar, self.limits, self.nesting)
-                    .await
-                    .map(Opened::Volume)
+                archive::read_tar(tar, self.limits, self.nesting).await.map(Opened::Volume)
             }
             Signature::Zip => self.buffered_zip(&mut data).await,
             Signature::Unsupported(format) => Err(InputError::Unsupported { format }),
@@ -346,9 +316,7 @@ impl<'a> Opener<'a> {
         let bytes = read_within(source, STREAM_BYTES_MAX, 0)?.ok_or(InputError::Pipe)?;
         let length = u64_of(bytes.len());
         let entries = archive::read_zip(&bytes, length, self.limits, self.nesting).await;
-        entries
-            .ok_or(InputError::cut_at(length))?
-            .map(Opened::Volume)
+        entries.ok_or(InputError::cut_at(length))?.map(Opened::Volume)
     }
 
     /// Reads a whole source as text. `length` is 0 if unknown.
@@ -356,10 +324,7 @@ impl<'a> Opener<'a> {
         head.require_text()?;
         let limit = self.limits.file_bytes.min(self.limits.total_bytes);
         if length > limit {
-            return Ok(Opened::Oversized(Problem::Size {
-                bytes: length,
-                limit,
-            }));
+            return Ok(Opened::Oversized(Problem::Size { bytes: length, limit }));
         }
         let mut counted = source.take(u64::MAX);
         let bytes = read_within(&mut counted, limit, length);

@@ -74,11 +74,10 @@ pub fn is_secret(path: &str) -> bool {
     let (parent, name) = path.rsplit_once('/').unwrap_or(("", path));
     let is_copy = |secret: &&str| {
         let stem = secret.strip_suffix(".json").unwrap_or(secret);
-        name.split_at_checked(stem.len())
-            .is_some_and(|(start, rest)| {
-                start.eq_ignore_ascii_case(stem)
-                    && !rest.starts_with(|ch: char| ch.is_alphanumeric() || matches!(ch, '-' | '_'))
-            })
+        name.split_at_checked(stem.len()).is_some_and(|(start, rest)| {
+            start.eq_ignore_ascii_case(stem)
+                && !rest.starts_with(|ch: char| ch.is_alphanumeric() || matches!(ch, '-' | '_'))
+        })
     };
     // A consumer group may be named "credentials".
     let is_offsets_file = parent.split('/').any(|dir| dir == "__consumer_offsets");
@@ -146,11 +145,7 @@ impl Budget {
     /// An unused budget.
     #[must_use]
     pub const fn new(limits: Limits) -> Self {
-        Self {
-            limits,
-            entries: 0,
-            bytes: 0,
-        }
+        Self { limits, entries: 0, bytes: 0 }
     }
 
     /// The limits being enforced.
@@ -179,9 +174,7 @@ impl Budget {
     /// Charges one archive entry and its name.
     pub(super) fn admit_name(&mut self, bytes: u64) -> Result<(), Problem> {
         if self.admit_entries(1) == 0 {
-            return Err(Problem::Count {
-                limit: self.limits.files,
-            });
+            return Err(Problem::Count { limit: self.limits.files });
         }
         self.charge(bytes);
         self.check_total(0)
@@ -293,23 +286,12 @@ impl Problem {
 mod tests {
     use super::*;
 
-    const SMALL: Limits = Limits {
-        file_bytes: 10,
-        total_bytes: 15,
-        files: 3,
-        ..Limits::DEFAULT
-    };
+    const SMALL: Limits = Limits { file_bytes: 10, total_bytes: 15, files: 3, ..Limits::DEFAULT };
 
     #[test]
     fn size_limits_are_inclusive_and_rejected_files_are_not_charged() {
         let mut budget = Budget::new(SMALL);
-        assert_eq!(
-            budget.admit_file(11),
-            Err(Problem::Size {
-                bytes: 11,
-                limit: 10
-            })
-        );
+        assert_eq!(budget.admit_file(11), Err(Problem::Size { bytes: 11, limit: 10 }));
         assert_eq!(budget.admit_file(10), Ok(()));
         assert_eq!(budget.admit_file(6), Err(Problem::Total { limit: 15 }));
         assert_eq!(budget.admit_file(5), Ok(()));
@@ -319,9 +301,6 @@ mod tests {
     #[test]
     fn entries_are_admitted_up_to_the_limit() {
         let mut budget = Budget::new(SMALL);
-        assert_eq!(
-            [2, u64::MAX, 1].map(|count| budget.admit_entries(count)),
-            [2, 1, 0]
-        );
+        assert_eq!([2, u64::MAX, 1].map(|count| budget.admit_entries(count)), [2, 1, 0]);
     }
 }

@@ -132,32 +132,12 @@ pub(super) fn notices_length(bytes: &[u8]) -> usize {
 
 pub(super) fn is_notice(line: &[u8]) -> bool {
     let line = line.trim_ascii_start();
-    NOTICES
-        .iter()
-        .any(|start| line.starts_with(start.as_bytes()))
-        || is_klog(line)
+    NOTICES.iter().any(|start| line.starts_with(start.as_bytes())) || is_klog(line)
 }
 
 /// Whether the line starts like kubectl's own log: `E1225 05:30:45.123456`.
 pub(super) fn is_klog(line: &[u8]) -> bool {
-    matches!(
-        line,
-        [
-            b'I' | b'W' | b'E',
-            b'0' | b'1',
-            _,
-            _,
-            _,
-            b' ',
-            _,
-            _,
-            b':',
-            _,
-            _,
-            b':',
-            ..
-        ]
-    )
+    matches!(line, [b'I' | b'W' | b'E', b'0' | b'1', _, _, _, b' ', _, _, b':', _, _, b':', ..])
 }
 
 pub(super) const BYTE_ORDER_MARK: &str = "\u{feff}";

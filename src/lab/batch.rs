@@ -44,10 +44,7 @@ impl Batch {
             let is_dense = header.record_count > 0 && last_delta == Some(header.record_count - 1);
             is_only && is_dense && !header.control
         });
-        Ok(Self {
-            header: header.ok_or(ResponseError::InvalidRecord)?,
-            bytes: bytes.to_vec(),
-        })
+        Ok(Self { header: header.ok_or(ResponseError::InvalidRecord)?, bytes: bytes.to_vec() })
     }
 
     /// A batch of keys and values from no particular producer.
@@ -92,10 +89,7 @@ impl Batch {
         let bytes = with_header(0, checked);
         let mut headers =
             RecordBatchDecoder::decode_batch_info(&mut Bytes::from(bytes.clone())).ok()?;
-        Some(Self {
-            header: headers.pop()?,
-            bytes,
-        })
+        Some(Self { header: headers.pop()?, bytes })
     }
 
     /// Gives all records this timestamp, as `message.timestamp.type=LogAppendTime` does.

@@ -35,8 +35,7 @@ impl Blocks {
                 }
                 _ => {
                     let block = self.spare.pop();
-                    self.used
-                        .push_back(block.unwrap_or_else(|| Vec::with_capacity(BLOCK_BYTES)));
+                    self.used.push_back(block.unwrap_or_else(|| Vec::with_capacity(BLOCK_BYTES)));
                 }
             }
         }

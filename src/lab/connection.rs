@@ -36,10 +36,7 @@ pub(super) struct Connection {
 
 impl Connection {
     pub(super) fn new(broker: &str) -> Self {
-        Self {
-            broker: broker.into(),
-            ..Self::default()
-        }
+        Self { broker: broker.into(), ..Self::default() }
     }
 
     pub(super) const fn is_ready(&self) -> bool {

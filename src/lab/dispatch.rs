@@ -48,9 +48,7 @@ impl Lab {
         (connection.client_id, connection.api) =
             (Some(frame.client_id.clone()), Some(frame.header.api));
         let outcome =
-            self.backend
-                .network
-                .pass(Direction::Request, &frame.broker, frame.header.api);
+            self.backend.network.pass(Direction::Request, &frame.broker, frame.header.api);
         frame.error = outcome.error;
         match outcome.delay_ms {
             _ if outcome.is_lost => Ok(Some(Reply::Later(Pending::Lost))),
@@ -67,20 +65,13 @@ impl Lab {
     }
 
     fn delayed(&self, message: Held, ms: u64) -> Reply {
-        Reply::Later(Pending::Held(
-            message,
-            Some(self.simulation().now().saturating_add(ms)),
-        ))
+        Reply::Later(Pending::Held(message, Some(self.simulation().now().saturating_add(ms))))
     }
 
     /// Like [`Self::carry_out`], for a reply that has yet to pass the network's faults.
     fn deliver(&mut self, id: ConnectionId, mut reply: Result<Reply, Message>) {
         if let Ok(Reply::Now(bytes, records)) = &mut reply
-            && let Some(Connection {
-                broker,
-                api: Some(api),
-                ..
-            }) = self.connections.get(&id)
+            && let Some(Connection { broker, api: Some(api), .. }) = self.connections.get(&id)
         {
             let outcome = self.backend.network.pass(Direction::Response, broker, *api);
             if outcome.is_lost {
@@ -109,10 +100,7 @@ impl Lab {
         let Some(connection) = self.connections.get_mut(&id) else {
             return;
         };
-        if connection
-            .api
-            .is_some_and(|api| self.backend.network.is_cut(&connection.broker, api))
-        {
+        if connection.api.is_some_and(|api| self.backend.network.is_cut(&connection.broker, api)) {
             return self.wait(id, Pending::Held(Held::Response(bytes, records), None));
         }
         connection.unflushed += bytes.len();
@@ -121,9 +109,7 @@ impl Lab {
             self.output.push(Output::Flush(id));
         }
         for delivery in &records {
-            self.backend
-                .observer
-                .deliver(id, delivery, self.backend.records.log(&delivery.0));
+            self.backend.observer.deliver(id, delivery, self.backend.records.log(&delivery.0));
         }
         self.end_request(id);
     }
@@ -144,8 +130,7 @@ impl Lab {
                 None
             }
             Pending::Fetch(fetch) => {
-                self.fetching
-                    .extend(fetch.partitions.iter().map(|key| (key.clone(), id)));
+                self.fetching.extend(fetch.partitions.iter().map(|key| (key.clone(), id)));
                 Some(fetch.deadline)
             }
             Pending::Held(message, deadline) => {
@@ -221,10 +206,9 @@ impl Lab {
         if appended.is_empty() {
             return false;
         }
-        let waiting = appended.into_iter().flat_map(|key| {
-            self.fetching
-                .range((key.clone(), 0)..=(key, ConnectionId::MAX))
-        });
+        let waiting = appended
+            .into_iter()
+            .flat_map(|key| self.fetching.range((key.clone(), 0)..=(key, ConnectionId::MAX)));
         let woken: BTreeSet<_> = waiting.map(|(_, id)| *id).collect();
         for id in woken {
             self.resume(id);
@@ -268,10 +252,7 @@ impl Lab {
             else {
                 return;
             };
-            self.reject(
-                id,
-                limits::exceeded(keys::LAB_BUFFERED, limits::BUFFERED_BYTES),
-            );
+            self.reject(id, limits::exceeded(keys::LAB_BUFFERED, limits::BUFFERED_BYTES));
         }
     }
 
@@ -285,8 +266,7 @@ impl Lab {
                 None => Message::new(keys::LAB_CLOSED),
             };
             let message = message.with("broker", &*connection.broker);
-            self.output
-                .push(Output::Log(message.with("reason", vec![reason])));
+            self.output.push(Output::Log(message.with("reason", vec![reason])));
         }
         self.close(id);
     }
@@ -311,8 +291,6 @@ impl Lab {
 
     fn select(&self, matches: impl Fn(&Connection) -> bool) -> Vec<ConnectionId> {
         let connections = self.connections.iter();
-        connections
-            .filter_map(|(id, connection)| matches(connection).then_some(*id))
-            .collect()
+        connections.filter_map(|(id, connection)| matches(connection).then_some(*id)).collect()
     }
 }

@@ -97,9 +97,7 @@ impl Fault {
             words => words.to_vec(),
         };
         let request = |api: &str, kind| {
-            let api = fault_apis()
-                .iter()
-                .find(|known| known.eq_ignore_ascii_case(api));
+            let api = fault_apis().iter().find(|known| known.eq_ignore_ascii_case(api));
             let api = api.ok_or_else(|| {
                 invalid(keys::LAB_FAULT_API).with("known", fault_apis().join(", "))
             })?;
@@ -107,10 +105,7 @@ impl Fault {
             let fault = client::Fault {
                 kind,
                 times: is_once.then_some(1),
-                between: TrafficFilter {
-                    rpc: Some((*api).to_owned()),
-                    ..TrafficFilter::default()
-                },
+                between: TrafficFilter { rpc: Some((*api).to_owned()), ..TrafficFilter::default() },
             };
             Ok::<_, Message>(Action::Request { fault })
         };
@@ -142,28 +137,14 @@ impl Fault {
                     .ok_or_else(|| invalid(keys::LAB_FAULT_ERROR))?;
                 (request(api, NetworkFault::Refused(error))?, None)
             }
-            ["crash", rest @ ..] => (
-                Action::Crash {
-                    instance: instance(rest)?,
-                },
-                Some(0),
-            ),
-            ["pause", rest @ ..] => (
-                Action::Pause {
-                    instance: instance(rest)?,
-                },
-                Some(DEFAULT_MS),
-            ),
+            ["crash", rest @ ..] => (Action::Crash { instance: instance(rest)? }, Some(0)),
+            ["pause", rest @ ..] => (Action::Pause { instance: instance(rest)? }, Some(DEFAULT_MS)),
             ["roll"] | ["roll", "instances"] if lasts_ms.is_none() => (Action::Roll, Some(0)),
             ["wait", word] if lasts_ms.is_none() => (Action::Wait, Some(time(word)?)),
             _ => return Err(invalid(keys::LAB_FAULT)),
         };
         lasts_ms = lasts_ms.or(default_ms);
-        Ok(Self {
-            text: text.trim().to_owned(),
-            action,
-            lasts_ms,
-        })
+        Ok(Self { text: text.trim().to_owned(), action, lasts_ms })
     }
 
     pub(super) const fn is_crash(&self) -> bool {
@@ -171,10 +152,7 @@ impl Fault {
     }
 
     pub(super) const fn affects_instances(&self) -> bool {
-        matches!(
-            self.action,
-            Action::Crash { .. } | Action::Pause { .. } | Action::Roll
-        )
+        matches!(self.action, Action::Crash { .. } | Action::Pause { .. } | Action::Roll)
     }
 
     pub(super) const fn affects_requests(&self) -> bool {
@@ -187,11 +165,8 @@ impl Fault {
         match &self.action {
             Action::Broker { outage, role } => {
                 let broker = self.broker(role, backend, group)?;
-                let is_last = backend
-                    .topology
-                    .brokers
-                    .iter()
-                    .all(|own| !own.up || *own.id == *broker);
+                let is_last =
+                    backend.topology.brokers.iter().all(|own| !own.up || *own.id == *broker);
                 if is_last && self.lasts_ms.is_none() {
                     return Err(
                         Message::new(keys::LAB_FAULT_LAST_BROKER).with("fault", quoted(&self.text))
@@ -201,10 +176,8 @@ impl Fault {
                     label = Some(format!("{} ({broker})", self.text));
                 }
                 let restart = ClusterStep::restart(&broker);
-                let filter = || Filter {
-                    broker: Some(broker.as_str().into()),
-                    ..Filter::default()
-                };
+                let filter =
+                    || Filter { broker: Some(broker.as_str().into()), ..Filter::default() };
                 let (first, last) = match outage {
                     Outage::Kill => (ClusterStep::Kill(broker.as_str().into()), restart),
                     Outage::Shutdown => (ClusterStep::Shutdown(broker.as_str().into()), restart),
@@ -257,9 +230,7 @@ impl Fault {
             Role::Named(id) => brokers.find(|broker| *broker.id == **id),
         };
         let running = found.filter(|broker| broker.up);
-        running
-            .map(|broker| broker.id.to_string())
-            .ok_or_else(|| invalid(keys::LAB_FAULT_TARGET))
+        running.map(|broker| broker.id.to_string()).ok_or_else(|| invalid(keys::LAB_FAULT_TARGET))
     }
 }
 

@@ -21,10 +21,7 @@ pub(super) struct Journal {
 
 impl Journal {
     pub(super) fn new() -> Self {
-        Self {
-            lines: Lines::with_limit(JOURNAL_BYTES),
-            checkpoints: [None, None],
-        }
+        Self { lines: Lines::with_limit(JOURNAL_BYTES), checkpoints: [None, None] }
     }
 
     pub(super) fn push(&mut self, at: Millis, steps: &[Json]) {
@@ -71,10 +68,7 @@ impl Journal {
         stopped: &serde_json::Value,
     ) -> Option<String> {
         let entries = self.lines.read(from)?;
-        let remaining = self
-            .lines
-            .end()
-            .saturating_sub(from + u64_of(entries.len()));
+        let remaining = self.lines.end().saturating_sub(from + u64_of(entries.len()));
         let entries = entries.join(",");
         Some(format!(
             r#"{{"now":{now},"remaining":{remaining},"stopped":{stopped},"entries":[{entries}]}}"#

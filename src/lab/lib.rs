@@ -143,11 +143,7 @@ impl Lab {
         let source = Source::Scenario(Box::new(parse(&drill.scenario)?));
         let mut lab = Self::new(source, &Options::default())?;
         lab.output.push(Output::Log(drill.briefing.clone()));
-        lab.drill = Some(RunningDrill {
-            seed,
-            status: DrillStatus::Open,
-            content: drill,
-        });
+        lab.drill = Some(RunningDrill { seed, status: DrillStatus::Open, content: drill });
         Ok(lab)
     }
 
@@ -254,12 +250,8 @@ impl Lab {
     /// When [`Lab::advance_to`] next has work, in ms after the start.
     #[must_use]
     pub fn next_deadline(&self) -> Option<Millis> {
-        let earliest = self
-            .backend
-            .next_deadline()
-            .into_iter()
-            .chain(self.timers.next_due())
-            .min()?;
+        let earliest =
+            self.backend.next_deadline().into_iter().chain(self.timers.next_due()).min()?;
         Some(earliest.saturating_sub(self.started_at))
     }
 
@@ -272,9 +264,7 @@ impl Lab {
         let steps = json.as_array().unwrap_or(std::slice::from_ref(&json));
         self.backend.command(steps)?;
         if let Some(label) = fault_label(steps) {
-            self.backend
-                .observer
-                .add_fault(&label, 0, self.backend.simulation().now());
+            self.backend.observer.add_fault(&label, 0, self.backend.simulation().now());
         }
         self.settle();
         Ok(())

@@ -34,17 +34,12 @@ struct Block {
 impl Lines {
     /// A list that drops its oldest lines in order to stay within a compressed size.
     pub(super) fn with_limit(bytes: usize) -> Self {
-        Self {
-            limit: Some(bytes),
-            ..Self::default()
-        }
+        Self { limit: Some(bytes), ..Self::default() }
     }
 
     /// The index of the oldest line that is kept.
     pub(super) fn start(&self) -> u64 {
-        self.blocks
-            .front()
-            .map_or(self.tail_start, |block| block.start)
+        self.blocks.front().map_or(self.tail_start, |block| block.start)
     }
 
     /// The index that the next line gets.
@@ -79,8 +74,7 @@ impl Lines {
             self.compressed.drain(..oldest.bytes);
         }
         // Growing by doubling would pass the limit. Untouched pages take no memory.
-        self.compressed
-            .reserve_exact(limit.saturating_sub(self.compressed.len()));
+        self.compressed.reserve_exact(limit.saturating_sub(self.compressed.len()));
     }
 
     /// The lines from an index to the end of its block. `None` if that block has been dropped.
@@ -104,10 +98,7 @@ impl Lines {
 
     pub(super) fn iter(&self) -> impl Iterator<Item = String> {
         let starts = self.blocks.iter().map(|block| block.start);
-        starts
-            .chain([self.tail_start])
-            .filter_map(|start| self.read(start))
-            .flatten()
+        starts.chain([self.tail_start]).filter_map(|start| self.read(start)).flatten()
     }
 }
 

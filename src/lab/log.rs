@@ -91,26 +91,18 @@ impl Log {
         self.batches_from(start)
             .take_while(|batch| batch.header.min_offset < range.end && start < range.end)
             .filter(|batch| batch.has_data())
-            .map(|batch| {
-                batch
-                    .end()
-                    .min(range.end)
-                    .abs_diff(batch.header.min_offset.max(start))
-            })
+            .map(|batch| batch.end().min(range.end).abs_diff(batch.header.min_offset.max(start)))
             .sum()
     }
 
     /// The first batch from an offset on that is neither a marker nor aborted.
     pub(super) fn next_data(&self, offset: i64) -> Option<&StoredBatch> {
-        self.batches_from(offset.max(self.start))
-            .find(|batch| batch.has_data())
+        self.batches_from(offset.max(self.start)).find(|batch| batch.has_data())
     }
 
     /// The producer and first offset of each aborted transaction that overlaps a range.
     pub(super) fn aborted_in(&self, range: Range<i64>) -> impl Iterator<Item = (i64, i64)> {
-        let first = self
-            .aborted
-            .partition_point(|(_, own)| own.end < range.start);
+        let first = self.aborted.partition_point(|(_, own)| own.end < range.start);
         let later = self.aborted.range(first..);
         later.filter_map(move |(producer, own)| {
             (own.start < range.end).then_some((*producer, own.start))
@@ -132,13 +124,11 @@ impl Log {
         if batch.producer_epoch < state.epoch {
             return Err(ResponseError::InvalidProducerEpoch);
         }
-        let mut recent = state
-            .recent
-            .iter()
-            .filter(|_| batch.producer_epoch == state.epoch);
-        let expected = recent.clone().next_back().map_or(0, |last| {
-            last.base_sequence.wrapping_add(last.record_count) & i32::MAX
-        });
+        let mut recent = state.recent.iter().filter(|_| batch.producer_epoch == state.epoch);
+        let expected = recent
+            .clone()
+            .next_back()
+            .map_or(0, |last| last.base_sequence.wrapping_add(last.record_count) & i32::MAX);
         let identity = |batch: &BatchDecodeInfo| (batch.base_sequence, batch.record_count);
         match recent.find(|earlier| identity(earlier) == identity(batch)) {
             None if batch.base_sequence != expected => Err(ResponseError::OutOfOrderSequenceNumber),
@@ -164,9 +154,7 @@ impl Log {
                 state.recent.push_back(header.clone());
             }
             if header.transactional && !header.control {
-                self.open
-                    .entry(header.producer_id)
-                    .or_insert(header.min_offset);
+                self.open.entry(header.producer_id).or_insert(header.min_offset);
             }
         }
         self.batches.push_back(batch);
@@ -185,12 +173,7 @@ impl Log {
 
     /// The offsets that the next [`Self::drop_oldest`] removes.
     pub(super) fn oldest(&self) -> Range<i64> {
-        self.start
-            ..self
-                .batches
-                .front()
-                .map_or(self.start, StoredBatch::end)
-                .max(self.start)
+        self.start..self.batches.front().map_or(self.start, StoredBatch::end).max(self.start)
     }
 
     /// A producer is forgotten with its last batch.
@@ -199,22 +182,13 @@ impl Log {
             return;
         };
         self.start = self.start.max(batch.end());
-        self.batches
-            .shrink_to(2 * self.batches.len().next_power_of_two());
+        self.batches.shrink_to(2 * self.batches.len().next_power_of_two());
         let producer = batch.header.producer_id;
-        if self
-            .producers
-            .get(&producer)
-            .is_some_and(|state| state.last_offset < batch.end())
-        {
+        if self.producers.get(&producer).is_some_and(|state| state.last_offset < batch.end()) {
             self.producers.remove(&producer);
             self.open.remove(&producer);
         }
-        while self
-            .aborted
-            .front()
-            .is_some_and(|(_, own)| own.end < self.start)
-        {
+        while self.aborted.front().is_some_and(|(_, own)| own.end < self.start) {
             self.aborted.pop_front();
         }
     }

@@ -30,14 +30,12 @@ pub(super) struct Outcome {
 impl Network {
     /// A fault with a client's id is for that simulated consumer only.
     pub(super) fn add(&mut self, fault: &Fault) {
-        self.faults
-            .extend(fault.between.client.is_none().then(|| fault.clone()));
+        self.faults.extend(fault.between.client.is_none().then(|| fault.clone()));
     }
 
     pub(super) fn heal(&mut self, filter: &TrafficFilter) {
         let is_all = *filter == TrafficFilter::default();
-        self.faults
-            .retain(|fault| !is_all && fault.between != *filter);
+        self.faults.retain(|fault| !is_all && fault.between != *filter);
         self.has_healed = true;
     }
 
@@ -47,9 +45,7 @@ impl Network {
     }
 
     pub(super) fn has_cut(&self) -> bool {
-        self.faults
-            .iter()
-            .any(|fault| fault.kind == NetworkFault::Cut)
+        self.faults.iter().any(|fault| fault.kind == NetworkFault::Cut)
     }
 
     pub(super) fn is_cut(&self, broker: &str, api: ApiKey) -> bool {
@@ -60,11 +56,7 @@ impl Network {
 
     pub(super) fn pass(&mut self, direction: Direction, broker: &str, api: ApiKey) -> Outcome {
         let mut outcome = Outcome::default();
-        for fault in self
-            .faults
-            .iter_mut()
-            .filter(|fault| matches(fault, broker, api))
-        {
+        for fault in self.faults.iter_mut().filter(|fault| matches(fault, broker, api)) {
             match fault.kind {
                 _ if outcome.is_lost => break,
                 NetworkFault::Lost(which) if which == direction => outcome.is_lost = true,
@@ -89,11 +81,7 @@ impl Network {
 }
 
 fn matches(fault: &Fault, broker: &str, api: ApiKey) -> bool {
-    let TrafficFilter {
-        broker: wanted,
-        rpc,
-        ..
-    } = &fault.between;
+    let TrafficFilter { broker: wanted, rpc, .. } = &fault.between;
     wanted.as_deref().is_none_or(|wanted| wanted == broker)
         && rpc.as_deref().is_none_or(|rpc| rpc == api_name(api))
 }

@@ -69,10 +69,7 @@ impl Options {
         }
         let names_members = |step: &Json| step.get("request").is_some();
         let is_fixed = head.get("seed").is_some()
-            || prelude
-                .actions
-                .iter()
-                .any(|(_, steps)| steps.iter().any(names_members));
+            || prelude.actions.iter().any(|(_, steps)| steps.iter().any(names_members));
         if let Some(seed) = self.seed.filter(|_| !is_fixed) {
             head = with(head, "seed", number(seed));
         }
@@ -117,16 +114,10 @@ impl Options {
         let mut prelude = prelude.map_err(|error| error.0)?;
         for (topic, partitions) in self.topics.iter().flatten() {
             let head = head_from_json(json!({"topics": {topic: partitions}}).into())?;
-            let counts = head
-                .setup
-                .topics
-                .into_iter()
-                .flat_map(BTreeMap::into_values);
+            let counts = head.setup.topics.into_iter().flat_map(BTreeMap::into_values);
             let steps =
                 counts.map(|count| WrittenStep::from(ClusterStep::create_topic(topic, count)));
-            prelude
-                .actions
-                .push((prelude.end, steps.map(WrittenStep::into_json).collect()));
+            prelude.actions.push((prelude.end, steps.map(WrittenStep::into_json).collect()));
         }
         Ok(prelude)
     }
@@ -137,10 +128,7 @@ impl Options {
         within("brokers", count.into(), BROKERS_MAX.into())?;
         let system = flavor.as_str();
         let brokers: Vec<_> = (0..count).map(|node| format!("{system}-{node}")).collect();
-        let topics = self
-            .topics
-            .as_ref()
-            .map_or(json!({"events": 6}), |topics| json!(topics));
+        let topics = self.topics.as_ref().map_or(json!({"events": 6}), |topics| json!(topics));
         let head =
             json!({"flavor": system, "brokers": brokers, "topics": topics, "elections": "auto"});
         Ok(Prelude::empty(flavor, head.into()))
@@ -160,10 +148,6 @@ fn dotted(name: &str) -> String {
 fn merged(head: Json, key: &str, values: &Map<String, Value>) -> Json {
     values.iter().fold(head, |head, (name, value)| {
         let section = head.get(key).cloned().unwrap_or_else(|| json!({}).into());
-        with(
-            head,
-            key,
-            with(section, &camel_case(name), value.clone().into()),
-        )
+        with(head, key, with(section, &camel_case(name), value.clone().into()))
     })
 }

@@ -56,35 +56,20 @@ impl Backend {
         }
         let mut topics = BTreeMap::new();
         for (topic, &rate) in rates {
-            if !self
-                .simulation()
-                .cluster()
-                .partition_counts()
-                .contains_key(topic.as_str())
-            {
+            if !self.simulation().cluster().partition_counts().contains_key(topic.as_str()) {
                 return Err(Message::new(keys::LAB_NO_TOPIC).with("name", brief_text(topic)));
             }
             if rate > RECORD_RATE {
                 return Err(Message::new(keys::LAB_RATE).with("limit", RECORD_RATE));
             }
-            topics.extend((rate > 0).then(|| {
-                (
-                    topic.as_str().into(),
-                    Stream {
-                        rate,
-                        owed: 0,
-                        next_partition: 0,
-                    },
-                )
-            }));
+            topics.extend(
+                (rate > 0)
+                    .then(|| (topic.as_str().into(), Stream { rate, owed: 0, next_partition: 0 })),
+            );
         }
-        self.observer
-            .set_goals(topics.is_empty().then_some(&self.records));
-        self.producer = Producer {
-            topics,
-            value: value.to_owned(),
-            last_at: self.simulation().now(),
-        };
+        self.observer.set_goals(topics.is_empty().then_some(&self.records));
+        self.producer =
+            Producer { topics, value: value.to_owned(), last_at: self.simulation().now() };
         Ok(())
     }
 
@@ -96,11 +81,8 @@ impl Backend {
         }
         let elapsed = (now - std::mem::replace(&mut self.producer.last_at, now)).min(CATCH_UP_MS);
         for (topic, stream) in &mut self.producer.topics {
-            let Some(partitions @ 1..) = self
-                .topology
-                .topics
-                .get(topic)
-                .map(|own| own.partitions.len())
+            let Some(partitions @ 1..) =
+                self.topology.topics.get(topic).map(|own| own.partitions.len())
             else {
                 continue;
             };
@@ -114,11 +96,8 @@ impl Backend {
                     .take((count - turn).div_ceil(partitions));
                 let records = Vec::from_iter(offsets.map(|offset| {
                     let id = format!("{ID_PREFIX}{topic}:{index}:{offset}");
-                    [
-                        format!("key-{index}"),
-                        self.producer.value.replace(PLACEHOLDER, &id),
-                    ]
-                    .map(String::into_bytes)
+                    [format!("key-{index}"), self.producer.value.replace(PLACEHOLDER, &id)]
+                        .map(String::into_bytes)
                 }));
                 if self.topology.leader(&key).is_some_and(|leader| leader.up)
                     && let Some(batch) = Batch::of_records(&records, self.records.timestamp(now))
@@ -138,10 +117,7 @@ pub(super) fn records_in(text: &str) -> impl Iterator<Item = (PartitionKey, i64)
     text.split(ID_PREFIX).skip(1).filter_map(|rest| {
         let mut parts = rest.splitn(3, ':');
         let key = (parts.next()?.into(), parts.next()?.parse().ok()?);
-        let offset = parts
-            .next()?
-            .split(|ch: char| !ch.is_ascii_digit())
-            .next()?;
+        let offset = parts.next()?.split(|ch: char| !ch.is_ascii_digit()).next()?;
         Some((key, offset.parse().ok()?))
     })
 }
@@ -149,6 +125,5 @@ pub(super) fn records_in(text: &str) -> impl Iterator<Item = (PartitionKey, i64)
 /// The group that a text names as the one that has processed its records.
 pub(super) fn group_in(text: &str) -> Option<&str> {
     let (_, rest) = text.split_once(GROUP_PREFIX)?;
-    rest.split(|ch: char| ch.is_whitespace() || ch == '"')
-        .next()
+    rest.split(|ch: char| ch.is_whitespace() || ch == '"').next()
 }

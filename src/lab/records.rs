@@ -99,11 +99,7 @@ impl Records {
         batch.place_at(offset);
         let positions = self.blocks.push(&batch.bytes);
         self.bytes += size;
-        self.order.push_back(Entry {
-            partition: Some(key.clone()),
-            size,
-            end: positions.end,
-        });
+        self.order.push_back(Entry { partition: Some(key.clone()), size, end: positions.end });
         log.push(StoredBatch {
             positions,
             max_timestamp: batch.max_timestamp(),

@@ -40,10 +40,7 @@ impl Lab {
     /// Notes that a record has been processed: by this group, or by any that has fetched it.
     pub fn processed(&mut self, group: Option<&str>, topic: &str, partition: i32, offset: i64) {
         self.backend.observer.process(
-            Reporter {
-                group,
-                gives_offsets: true,
-            },
+            Reporter { group, gives_offsets: true },
             &(topic.into(), partition),
             offset,
             self.backend.simulation().now(),
@@ -53,16 +50,11 @@ impl Lab {
     /// Like [`Lab::processed`], for each record id in a text. Returns whether there was any.
     /// Without `group`, `orrery-group:ID` in the text names it.
     pub fn processed_in(&mut self, group: Option<&str>, text: &str) -> bool {
-        let reporter = Reporter {
-            group: group.or_else(|| group_in(text)),
-            gives_offsets: false,
-        };
+        let reporter = Reporter { group: group.or_else(|| group_in(text)), gives_offsets: false };
         let mut has_any = false;
         for (key, offset) in records_in(text) {
             has_any = true;
-            self.backend
-                .observer
-                .process(reporter, &key, offset, self.backend.simulation().now());
+            self.backend.observer.process(reporter, &key, offset, self.backend.simulation().now());
         }
         has_any
     }
@@ -112,18 +104,14 @@ impl Lab {
             if fault.affects_instances() {
                 self.backend.observer.require_members_after(Millis::MAX);
             }
-            self.backend
-                .observer
-                .suspend_deadlines_until(now + fault.lasts_ms.unwrap_or(0));
+            self.backend.observer.suspend_deadlines_until(now + fault.lasts_ms.unwrap_or(0));
         }
         let notice = Message::new(keys::LAB_FAULT_UNUSED).with("fault", quoted(&fault.text));
         self.fault = Some(RunningFault {
             finish: steps.finish,
             members,
             affects_instances: fault.affects_instances(),
-            unused: fault
-                .affects_requests()
-                .then_some((notice, self.backend.network.hits)),
+            unused: fault.affects_requests().then_some((notice, self.backend.network.hits)),
         });
         self.settle();
         Ok(steps.label.unwrap_or_else(|| fault.text.clone()))
@@ -137,24 +125,18 @@ impl Lab {
         let Some(fault) = self.fault.take() else {
             return Ok(());
         };
-        let unused = fault
-            .unused
-            .filter(|(_, hits)| *hits == self.backend.network.hits);
+        let unused = fault.unused.filter(|(_, hits)| *hits == self.backend.network.hits);
         if let Some((notice, _)) = unused {
             self.backend.notices.push(notice.clone());
             self.backend.observer.untested.get_or_insert(notice);
         }
         if fault.affects_instances {
-            self.backend
-                .observer
-                .require_members_after(self.backend.simulation().now());
+            self.backend.observer.require_members_after(self.backend.simulation().now());
         }
         let steps = Vec::from_iter(fault.finish);
         self.backend.command(&steps)?;
         if let Some(label) = fault_label(&steps) {
-            self.backend
-                .observer
-                .add_fault(&label, fault.members, self.backend.simulation().now());
+            self.backend.observer.add_fault(&label, fault.members, self.backend.simulation().now());
         }
         self.settle();
         Ok(())
@@ -176,9 +158,7 @@ impl Lab {
     /// The verdict on each group with real members.
     pub fn report(&mut self, conditions: &Conditions) -> Report {
         self.backend.check_groups();
-        self.backend
-            .observer
-            .report(conditions, &self.backend.state())
+        self.backend.observer.report(conditions, &self.backend.state())
     }
 
     /// The recent past of a group's real consumers, for figures.

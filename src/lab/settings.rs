@@ -42,22 +42,14 @@ pub(super) const TOPIC_SETTINGS: [(&str, &str, Kind); 37] = [
     ("cleanup.policy", "delete", Kind::List("compact delete")),
     ("compression.gzip.level", "-1", Kind::Level(1, 9)),
     ("compression.lz4.level", "9", Kind::Level(1, 17)),
-    (
-        "compression.type",
-        "producer",
-        Kind::OneOf("uncompressed zstd lz4 snappy gzip producer"),
-    ),
+    ("compression.type", "producer", Kind::OneOf("uncompressed zstd lz4 snappy gzip producer")),
     ("compression.zstd.level", "3", Kind::Level(-131_072, 22)),
     ("delete.retention.ms", "86400000", Kind::Long(0)),
     ("errors.deadletterqueue.group.enable", "false", Kind::Flag),
     ("file.delete.delay.ms", "60000", Kind::Long(0)),
     ("flush.messages", LONG_MAX, Kind::Long(1)),
     ("flush.ms", LONG_MAX, Kind::Long(0)),
-    (
-        "follower.replication.throttled.replicas",
-        "",
-        Kind::Replicas,
-    ),
+    ("follower.replication.throttled.replicas", "", Kind::Replicas),
     ("index.interval.bytes", "4096", Kind::Int(0)),
     ("leader.replication.throttled.replicas", "", Kind::Replicas),
     ("local.retention.bytes", "-2", Kind::Long(-2)),
@@ -67,11 +59,7 @@ pub(super) const TOPIC_SETTINGS: [(&str, &str, Kind); 37] = [
     (MAX_MESSAGE_BYTES, "", Kind::Int(0)),
     ("message.timestamp.after.max.ms", "3600000", Kind::Long(0)),
     ("message.timestamp.before.max.ms", LONG_MAX, Kind::Long(0)),
-    (
-        TIMESTAMP_TYPE,
-        "CreateTime",
-        Kind::OneOf("CreateTime LogAppendTime"),
-    ),
+    (TIMESTAMP_TYPE, "CreateTime", Kind::OneOf("CreateTime LogAppendTime")),
     ("min.cleanable.dirty.ratio", "0.5", Kind::Ratio),
     (MIN_COMPACTION_LAG, "0", Kind::Long(0)),
     (MIN_ISR, "", Kind::Int(1)),
@@ -91,11 +79,8 @@ pub(super) const TOPIC_SETTINGS: [(&str, &str, Kind); 37] = [
 ];
 
 /// The settings of a lab that a scenario does not have.
-pub(super) const BROKER_SETTINGS: [&str; 3] = [
-    "auto.create.topics.enable",
-    "message.max.bytes",
-    "num.partitions",
-];
+pub(super) const BROKER_SETTINGS: [&str; 3] =
+    ["auto.create.topics.enable", "message.max.bytes", "num.partitions"];
 
 /// The settings that a client has given a topic.
 pub(super) type Overrides = BTreeMap<&'static str, String>;
@@ -112,40 +97,23 @@ impl Settings {
     /// Removes [`BROKER_SETTINGS`] from the user's settings, and applies them.
     pub(super) fn take_from(config: &mut Map<String, Value>) -> Result<Self, Message> {
         let [creates, bytes, partitions] = BROKER_SETTINGS.map(|name| {
-            let key = config
-                .keys()
-                .find(|key| camel_case(key) == camel_case(name))?
-                .clone();
+            let key = config.keys().find(|key| camel_case(key) == camel_case(name))?.clone();
             let value = config.shift_remove(&key)?;
-            Some((
-                name,
-                value
-                    .as_str()
-                    .map_or_else(|| value.to_string(), str::to_owned),
-            ))
+            Some((name, value.as_str().map_or_else(|| value.to_string(), str::to_owned)))
         });
         let invalid = |key, (name, value): &(&str, String)| {
-            Message::new(key)
-                .with("name", *name)
-                .with("value", brief_text(value))
+            Message::new(key).with("name", *name).with("value", brief_text(value))
         };
         let number = |given: Option<(&str, String)>, default, most: usize| {
             given.map_or(Ok(default), |given| {
-                let number = given
-                    .1
-                    .parse()
-                    .ok()
-                    .filter(|number| (1..=most).contains(number));
+                let number = given.1.parse().ok().filter(|number| (1..=most).contains(number));
                 number.ok_or_else(|| {
                     invalid(keys::LAB_SETTING_NUMBER, &given).with("limit", u64_of(most))
                 })
             })
         };
         let flag = |given: (&str, String)| {
-            given
-                .1
-                .parse()
-                .map_err(|_| invalid(keys::LAB_SETTING_FLAG, &given))
+            given.1.parse().map_err(|_| invalid(keys::LAB_SETTING_FLAG, &given))
         };
         Ok(Self {
             creates_topics: creates.map_or(Ok(true), flag)?,
@@ -181,8 +149,7 @@ impl Settings {
     }
 
     pub(super) fn batch_bytes(&self, topic: &str) -> usize {
-        self.number(topic, MAX_MESSAGE_BYTES)
-            .unwrap_or(self.batch_bytes)
+        self.number(topic, MAX_MESSAGE_BYTES).unwrap_or(self.batch_bytes)
     }
 
     pub(super) fn min_isr(&self, topic: &str) -> usize {
@@ -212,19 +179,12 @@ pub(super) fn checked(name: &str, value: Option<&str>) -> Result<(&'static str, 
     let is_valid = |value: &&str| match kind {
         _ if value.len() > VALUE_BYTES_MAX => false,
         Kind::Flag => is_among("true false", &value.to_lowercase()),
-        Kind::Int(least) => value
-            .parse::<i32>()
-            .is_ok_and(|number| i64::from(number) >= least),
+        Kind::Int(least) => value.parse::<i32>().is_ok_and(|number| i64::from(number) >= least),
         Kind::Level(least, most) => {
-            *value == default
-                || value
-                    .parse()
-                    .is_ok_and(|level| (least..=most).contains(&level))
+            *value == default || value.parse().is_ok_and(|level| (least..=most).contains(&level))
         }
         Kind::Long(least) => value.parse::<i64>().is_ok_and(|number| number >= least),
-        Kind::Ratio => value
-            .parse::<f64>()
-            .is_ok_and(|ratio| (0.0..=1.0).contains(&ratio)),
+        Kind::Ratio => value.parse::<f64>().is_ok_and(|ratio| (0.0..=1.0).contains(&ratio)),
         Kind::OneOf(words) => is_among(words, value),
         Kind::List(words) => items(value).all(|item| is_among(words, item)),
         Kind::Replicas => *value == "*" || items(value).all(is_replica),
@@ -259,8 +219,5 @@ pub(super) fn check_together(overrides: &Overrides) -> Result<(), Message> {
 
 /// The items of a setting that is a list.
 pub(super) fn items(value: &str) -> impl Iterator<Item = &str> {
-    value
-        .split(',')
-        .map(str::trim)
-        .filter(|item| !item.is_empty())
+    value.split(',').map(str::trim).filter(|item| !item.is_empty())
 }

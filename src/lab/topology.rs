@@ -76,17 +76,8 @@ impl Partition {
 impl Topology {
     pub(super) fn update(&mut self, system: &System) {
         let live = system.cluster().live_brokers();
-        let broker = |id: Arc<str>| Broker {
-            node_id: node(&id),
-            up: live.contains(&id),
-            id,
-        };
-        self.brokers = system
-            .cluster()
-            .all_brokers()
-            .into_iter()
-            .map(broker)
-            .collect();
+        let broker = |id: Arc<str>| Broker { node_id: node(&id), up: live.contains(&id), id };
+        self.brokers = system.cluster().all_brokers().into_iter().map(broker).collect();
         self.brokers.sort_by_key(|broker| broker.node_id);
         self.unfenced = live.iter().map(|id| node(id)).collect();
         // Every broker accepts topic changes, so any running one will do.
@@ -120,10 +111,7 @@ impl Topology {
         }
         if let Some(assignment) = cluster.in_force().map(|view| view.assignment()) {
             self.controller = node(&assignment.controller);
-            let listed = assignment
-                .brokers
-                .iter()
-                .filter(|row| row.health != Health::Dead);
+            let listed = assignment.brokers.iter().filter(|row| row.health != Health::Dead);
             self.unfenced.extend(listed.map(|row| node(&row.id)));
         }
     }
@@ -137,40 +125,24 @@ impl Topology {
                 leader: leader.as_deref().map(node),
                 replicas: replicas.iter().map(|id| node(id)).collect(),
                 out_of_sync: replicas.iter().filter(is_out).map(|id| node(id)).collect(),
-                elr: sets
-                    .iter()
-                    .flat_map(|sets| &sets.elr)
-                    .map(|id| node(id))
-                    .collect(),
+                elr: sets.iter().flat_map(|sets| &sets.elr).map(|id| node(id)).collect(),
             }
         });
         let offsets: Vec<_> = offsets.collect();
-        self.unfenced
-            .extend(offsets.iter().filter_map(|partition| partition.leader));
+        self.unfenced.extend(offsets.iter().filter_map(|partition| partition.leader));
         for (name, count) in cluster.topics() {
             let id = cluster.topic_id(name).unwrap_or_else(|| first_id(name));
-            self.add_topic(
-                id,
-                offsets
-                    .iter()
-                    .cycle()
-                    .take(usize_of(count))
-                    .cloned()
-                    .collect(),
-            );
+            self.add_topic(id, offsets.iter().cycle().take(usize_of(count)).cloned().collect());
         }
         self.add_topic(first_id(OFFSETS_TOPIC), offsets);
     }
 
     fn add_topic(&mut self, topic: TopicId, mut partitions: Vec<Partition>) {
         if let Some(&factor) = self.factors.get(&topic.name) {
-            partitions
-                .iter_mut()
-                .for_each(|partition| partition.limit_replicas(factor));
+            partitions.iter_mut().for_each(|partition| partition.limit_replicas(factor));
         }
         let id = Uuid::from_u128(topic.uuid());
-        self.topics
-            .insert(topic.name.clone(), Topic { id, partitions });
+        self.topics.insert(topic.name.clone(), Topic { id, partitions });
         self.topic_ids.insert(id, topic);
     }
 
@@ -187,17 +159,12 @@ impl Topology {
         id: Option<Uuid>,
     ) -> Result<&'n str, ResponseError> {
         id.map_or(Ok(name), |id| {
-            self.topic_name(id)
-                .map(|name| &**name)
-                .ok_or(ResponseError::UnknownTopicId)
+            self.topic_name(id).map(|name| &**name).ok_or(ResponseError::UnknownTopicId)
         })
     }
 
     pub(super) fn partition(&self, (topic, index): &PartitionKey) -> Option<&Partition> {
-        self.topics
-            .get(topic)?
-            .partitions
-            .get(usize::try_from(*index).ok()?)
+        self.topics.get(topic)?.partitions.get(usize::try_from(*index).ok()?)
     }
 
     /// The broker that leads a partition. It may be down.
@@ -208,10 +175,7 @@ impl Topology {
 
     /// As in Kafka, the replication factor caps `min.insync.replicas`.
     pub(super) fn lacks_replicas(&self, partition: &Partition, min_isr: usize) -> bool {
-        let in_sync = partition
-            .replicas
-            .iter()
-            .filter(|node| self.unfenced.contains(node));
+        let in_sync = partition.replicas.iter().filter(|node| self.unfenced.contains(node));
         in_sync.count() < min_isr.min(partition.replicas.len())
     }
 
@@ -229,9 +193,7 @@ impl Topology {
 
     /// The node id and port of each broker that metadata lists.
     pub(super) fn endpoints(&self) -> impl Iterator<Item = (i32, i32)> {
-        self.unfenced
-            .iter()
-            .filter_map(|node| Some((*node, self.port(*node)?)))
+        self.unfenced.iter().filter_map(|node| Some((*node, self.port(*node)?)))
     }
 
     /// The key of a partition's records, if the broker leads it.
@@ -260,8 +222,5 @@ fn node(broker: &str) -> i32 {
 }
 
 fn first_id(name: &str) -> TopicId {
-    TopicId {
-        name: name.into(),
-        incarnation: 0,
-    }
+    TopicId { name: name.into(), incarnation: 0 }
 }

@@ -71,9 +71,7 @@ impl Transcript {
 
     pub(super) fn add_steps(&mut self, at: Millis, steps: &[Json]) {
         for step in steps {
-            self.last_number = self
-                .last_number
-                .max(number_in_name(step).map_or(0, u64::from));
+            self.last_number = self.last_number.max(number_in_name(step).map_or(0, u64::from));
             self.push(at, step);
         }
     }
@@ -155,9 +153,9 @@ fn replace_placeholders(pattern: &mut Json) {
     match &mut pattern.kind {
         Kind::String(text) if text == "?" => *pattern = object([("$size", number(1))]),
         Kind::Array(items) => items.iter_mut().for_each(replace_placeholders),
-        Kind::Object(fields) => fields
-            .iter_mut()
-            .for_each(|field| replace_placeholders(&mut field.value)),
+        Kind::Object(fields) => {
+            fields.iter_mut().for_each(|field| replace_placeholders(&mut field.value))
+        }
         _ => {}
     }
 }

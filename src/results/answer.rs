@@ -145,11 +145,7 @@ impl Answer {
     #[must_use]
     pub fn new(answer: source::Answer, locale: Locale) -> Self {
         Self::with_document(answer, locale, |answer, layout, names| {
-            Box::new(
-                answer
-                    .blocks(layout, names.first().map(String::as_str))
-                    .into_iter(),
-            )
+            Box::new(answer.blocks(layout, names.first().map(String::as_str)).into_iter())
         })
     }
 
@@ -180,9 +176,7 @@ impl Answer {
             variables: variables(&answer.steps, &answer.target).as_ref().map(text),
             limits: answer.limits.iter().map(text).collect(),
             notes: answer.notes.iter().map(text).collect(),
-            document: Document(Rc::new(move |layout, names| {
-                document(&answer, layout, names)
-            })),
+            document: Document(Rc::new(move |layout, names| document(&answer, layout, names))),
         }
     }
 
@@ -206,21 +200,16 @@ pub(crate) fn steps(
     let joined = |parts: &[Message]| Some(parts.iter().cloned().reduce(then)?.text_in(locale));
     let mut all = Vec::new();
     for section in sections(steps) {
-        all.extend(section.steps.into_iter().map(|(number, step)| {
-            AnswerStep {
-                number,
-                heading: section.heading.text_in(locale),
-                caveat: joined(step.condition.as_slice()),
-                warning: joined(&step.warnings),
-                action: step.action.text_in(locale),
-                note: joined(&step.notes),
-                command: step
-                    .command
-                    .as_ref()
-                    .map(|command| command.localized(target, locale)),
-                is_alternative: step.is_alternative,
-                groups: step.groups.clone(),
-            }
+        all.extend(section.steps.into_iter().map(|(number, step)| AnswerStep {
+            number,
+            heading: section.heading.text_in(locale),
+            caveat: joined(step.condition.as_slice()),
+            warning: joined(&step.warnings),
+            action: step.action.text_in(locale),
+            note: joined(&step.notes),
+            command: step.command.as_ref().map(|command| command.localized(target, locale)),
+            is_alternative: step.is_alternative,
+            groups: step.groups.clone(),
         }));
     }
     all
@@ -245,12 +234,7 @@ fn costs(costs: &source::Costs, locale: Locale) -> Costs {
     };
     Costs {
         columns: costs.columns.iter().enumerate().map(column).collect(),
-        rows: costs
-            .rows
-            .iter()
-            .chain(&costs.hidden_rows)
-            .map(row)
-            .collect(),
+        rows: costs.rows.iter().chain(&costs.hidden_rows).map(row).collect(),
         caption: costs.caption().map(|caption| caption.text_in(locale)),
         is_avoidable: costs.is_avoidable,
     }

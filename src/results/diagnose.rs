@@ -90,10 +90,8 @@ pub fn diagnose(
     DiagnoseOptions { redact, lang }: DiagnoseOptions,
 ) -> DiagnosisReport {
     let investigation = inputs.investigate(Options { redact });
-    let (answer, exit_code) = (
-        Answer::new(investigation.answer(), lang),
-        investigation.exit_code(),
-    );
+    let (answer, exit_code) =
+        (Answer::new(investigation.answer(), lang), investigation.exit_code());
     let report = investigation.report(|rank, found| diagnosis(rank, found, lang));
     DiagnosisReport {
         answer,
@@ -113,15 +111,10 @@ pub fn diagnose(
 
 fn diagnosis(rank: usize, found: DiagnosedCause, lang: Locale) -> Diagnosis {
     let mut answer = found.answer();
-    let replayed = found
-        .replay_at(rank)
-        .map_err(|reason| answer.notes.push(reason))
-        .ok()
-        .map(|reproduction| {
-            let (answer, own) = (
-                Answer::new(reproduction.answer(), lang),
-                reproduction.into_replay(),
-            );
+    let replayed = found.replay_at(rank).map_err(|reason| answer.notes.push(reason)).ok().map(
+        |reproduction| {
+            let (answer, own) =
+                (Answer::new(reproduction.answer(), lang), reproduction.into_replay());
             (
                 own.scenario,
                 Replay {
@@ -131,7 +124,8 @@ fn diagnosis(rank: usize, found: DiagnosedCause, lang: Locale) -> Diagnosis {
                     fixed: own.fixed,
                 },
             )
-        });
+        },
+    );
     let ((scenario, replay), found) = (replayed.unzip(), found.diagnosis);
     Diagnosis {
         answer: Answer::new(answer, lang),

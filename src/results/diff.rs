@@ -239,18 +239,10 @@ pub fn diff(snapshots: &[Snapshot], options: &DiffOptions) -> Result<Diff, Error
             .with("old", u64_of(old + 1))
             .with("new", u64_of(new + 1))
     }));
-    let damage = snapshots
-        .iter()
-        .filter_map(|one| one.evidence().volume())
-        .flat_map(|volume| volume.gaps());
+    let damage =
+        snapshots.iter().filter_map(|one| one.evidence().volume()).flat_map(|volume| volume.gaps());
     let is_damaged = damage.into_iter().any(|gap| Gap::is_damage(&gap));
-    Ok(Diff::new(
-        &compared,
-        answer,
-        (pair, steps),
-        is_damaged,
-        options.lang,
-    ))
+    Ok(Diff::new(&compared, answer, (pair, steps), is_damaged, options.lang))
 }
 
 fn compare(
@@ -259,18 +251,10 @@ fn compare(
     [old, new]: [usize; 2],
     options: &DiffOptions,
 ) -> Result<Compared, Error> {
-    let pair = snapshots
-        .get(old)
-        .zip(snapshots.get(new))
-        .filter(|_| old < new);
+    let pair = snapshots.get(old).zip(snapshots.get(new)).filter(|_| old < new);
     let (before, after) = pair.ok_or_else(|| Error::of("")(Message::new(keys::DIFF_NEEDS_TWO)))?;
     let is_volume = before.evidence().volume().is_some();
-    if is_volume
-        && options
-            .fail_on
-            .as_ref()
-            .is_some_and(TrendConditions::needs_lag)
-    {
+    if is_volume && options.fail_on.as_ref().is_some_and(TrendConditions::needs_lag) {
         return Err(Error::of("")(Message::new(keys::DIFF_FAIL_ON_VOLUME)));
     }
     let given = options.earlier.as_ref().filter(|_| old == 0);
@@ -280,17 +264,11 @@ fn compare(
         interval_ms: options.interval_ms,
         ..Evidence::of(
             before.evidence(),
-            after.evidence().at(options
-                .now
-                .filter(|_| is_volume && new + 1 == snapshots.len())),
+            after.evidence().at(options.now.filter(|_| is_volume && new + 1 == snapshots.len())),
         )
     };
-    let paths = [old, new]
-        .into_iter()
-        .chain(earlier.map(|_| previous.unwrap_or(snapshots.len())));
-    let paths = paths
-        .filter_map(|index| options.paths.get(index).cloned())
-        .collect();
+    let paths = [old, new].into_iter().chain(earlier.map(|_| previous.unwrap_or(snapshots.len())));
+    let paths = paths.filter_map(|index| options.paths.get(index).cloned()).collect();
     let request = Request {
         conditions: options.fail_on.clone(),
         ignore: options
@@ -299,12 +277,8 @@ fn compare(
             .unless_redacted(options.redact)
             .map_err(Error::of("ignore"))?,
         is_redacted: options.redact,
-        target: Target::new(
-            &[before.extras(), after.extras()],
-            paths,
-            options.ignore.texts(),
-        )
-        .unless_redacted(options.redact),
+        target: Target::new(&[before.extras(), after.extras()], paths, options.ignore.texts())
+            .unless_redacted(options.redact),
         restore_directory: options.restore.clone(),
         ..Request::default()
     };
@@ -368,18 +342,12 @@ impl Step {
         };
         let assignment = assignment.map(|own| (own.assignment_version, own.generated_at.clone()));
         let (version, written) = assignment.clone().unzip();
-        let time = snapshot
-            .map(Snapshot::evidence)
-            .and_then(|one| match one.volume() {
-                Some(volume) => Clock::of(volume, one.time).snapshot_time(),
-                None => utc_time(one.time?.unix_ms()),
-            });
+        let time = snapshot.map(Snapshot::evidence).and_then(|one| match one.volume() {
+            Some(volume) => Clock::of(volume, one.time).snapshot_time(),
+            None => utc_time(one.time?.unix_ms()),
+        });
         let dated = move |moved: Move| KaasMove {
-            seen: SeenMove {
-                moved: moved.into(),
-                snapshot: index,
-                snapshot_time: time.clone(),
-            },
+            seen: SeenMove { moved: moved.into(), snapshot: index, snapshot_time: time.clone() },
             assignment_version: version,
             generated_at: written.clone(),
         };
@@ -389,13 +357,8 @@ impl Step {
                 [all.clone(), all]
             }
             Compared::Volumes(own) => {
-                let lasting = own
-                    .diff
-                    .without_created_and_deleted()
-                    .1
-                    .into_iter()
-                    .cloned()
-                    .collect();
+                let lasting =
+                    own.diff.without_created_and_deleted().1.into_iter().cloned().collect();
                 [own.diff.moved.clone(), lasting].map(|ids: Vec<Arc<str>>| {
                     let (views, redaction) = (own.diff.views.clone(), own.redaction.clone());
                     List::new(ids.len(), move |range| {
@@ -405,19 +368,13 @@ impl Step {
                             new,
                             ids.get(range).unwrap_or_default(),
                         );
-                        redaction
-                            .iter()
-                            .for_each(|redaction| redaction.moves(&mut moves));
+                        redaction.iter().for_each(|redaction| redaction.moves(&mut moves));
                         moves
                     })
                 })
             }
         };
-        Self {
-            all: all.map(dated),
-            shown,
-            assignment,
-        }
+        Self { all: all.map(dated), shown, assignment }
     }
 }
 
@@ -426,13 +383,7 @@ impl Diff {
     #[must_use]
     pub fn of_guard(compared: Compared, answer: source::Answer, lang: Locale) -> Self {
         let compared = Rc::new(compared);
-        Self::new(
-            &compared,
-            answer,
-            ([0, 1], vec![Step::of(&compared, 1, None)]),
-            false,
-            lang,
-        )
+        Self::new(&compared, answer, ([0, 1], vec![Step::of(&compared, 1, None)]), false, lang)
     }
 
     fn new(
@@ -496,22 +447,13 @@ impl Diff {
             .filter(|gate| !is_damaged || gate.exit_code != 0);
         let found = judgement.as_ref().and_then(|own| own.problems());
         let (changes, problems) = found
-            .map(|all| {
-                all.into_iter()
-                    .partition(|one| one.status == Standing::Changed)
-            })
+            .map(|all| all.into_iter().partition(|one| one.status == Standing::Changed))
             .unzip();
         let list = |select: fn(&OffsetDiff) -> &Vec<OffsetChange>| {
             let own = compared.clone();
-            List::new(
-                offsets(compared).map_or(0, |all| select(all).len()),
-                move |range| {
-                    offsets(&own)
-                        .and_then(|all| select(all).get(range))
-                        .unwrap_or_default()
-                        .to_vec()
-                },
-            )
+            List::new(offsets(compared).map_or(0, |all| select(all).len()), move |range| {
+                offsets(&own).and_then(|all| select(all).get(range)).unwrap_or_default().to_vec()
+            })
         };
         let moved = List::concat(steps.iter().map(|step| step.all.clone()).collect());
         let details = Details {
@@ -552,14 +494,7 @@ impl Diff {
             ignored: ignored(&request.ignore),
         };
         match groups {
-            None => Self::Kaas(
-                KaasDiff {
-                    system: Flavor::Kaas,
-                    comparison,
-                    moved,
-                }
-                .into(),
-            ),
+            None => Self::Kaas(KaasDiff { system: Flavor::Kaas, comparison, moved }.into()),
             Some(groups) => Self::Kafka(
                 KafkaDiff {
                     system: Flavor::Kafka,

@@ -98,10 +98,7 @@ pub struct KaasDrillSolution {
 }
 
 fn choice(id: &'static str, text: &Message, lang: Locale) -> DrillChoice {
-    DrillChoice {
-        id,
-        text: text.text_in(lang),
-    }
+    DrillChoice { id, text: text.text_in(lang) }
 }
 
 fn texts(all: &[Message], lang: Locale) -> Vec<String> {
@@ -133,10 +130,7 @@ impl Drill {
                     .iter()
                     .map(|cause| choice(cause.id(), &cause.title(), lang))
                     .collect(),
-                fixes: fixes
-                    .iter()
-                    .map(|(fix, text)| choice(fix.id(), text, lang))
-                    .collect(),
+                fixes: fixes.iter().map(|(fix, text)| choice(fix.id(), text, lang)).collect(),
                 correct,
             },
             fixed: fixed.localized(lang),
@@ -179,13 +173,12 @@ impl KaasDrill {
                 correct: cause.map(|cause| cause == drill.cause()),
             },
             sign: cause.map(|cause| cause.sign().text_in(lang)),
-            solution: outcome
-                .as_ref()
-                .filter(|outcome| outcome.is_solved)
-                .map(|_| KaasDrillSolution {
+            solution: outcome.as_ref().filter(|outcome| outcome.is_solved).map(|_| {
+                KaasDrillSolution {
                     cause: drill.cause().id(),
                     answer: drill.diagnosis().map(|answer| Answer::new(answer, lang)),
-                }),
+                }
+            }),
             outcome: outcome.map(|outcome| KaasDrillOutcome {
                 resolved: outcome.is_solved,
                 verdict: outcome.verdict.text_in(lang),

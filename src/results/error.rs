@@ -17,21 +17,14 @@ pub struct Error {
 
 impl Error {
     pub(crate) fn of<E: Into<ArgumentError>>(argument: &'static str) -> impl Fn(E) -> Self {
-        move |cause| Self {
-            argument,
-            file: None,
-            cause: cause.into(),
-        }
+        move |cause| Self { argument, file: None, cause: cause.into() }
     }
 }
 
 impl fmt::Display for Error {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         let problems = self.cause.problems.iter().map(|problem| {
-            let line = problem
-                .at
-                .map(|at| format!(":{}", at.line))
-                .unwrap_or_default();
+            let line = problem.at.map(|at| format!(":{}", at.line)).unwrap_or_default();
             let place = self.file.as_ref().map(|file| format!("{file}{line}: "));
             place.unwrap_or_default() + &problem.message.text()
         });

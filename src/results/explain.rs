@@ -123,26 +123,14 @@ pub fn route(
 ) -> Result<(View, Vec<Message>), Error> {
     let view = View::new(accepted(volume, "assignment")?, &options.rules);
     let analyzed = snapshot.analyzed(volume, options.facts());
-    let findings = analyzed
-        .group_findings(volume, group)
-        .into_iter()
-        .map(|one| one.message);
+    let findings = analyzed.group_findings(volume, group).into_iter().map(|one| one.message);
     let unchecked = analyzed.report.verdict.unchecked.iter().cloned();
-    Ok((
-        view,
-        findings
-            .chain(kaas::notes(volume, group))
-            .chain(unchecked)
-            .collect(),
-    ))
+    Ok((view, findings.chain(kaas::notes(volume, group)).chain(unchecked).collect()))
 }
 
 impl ExplainOptions {
     const fn facts(&self) -> Options {
-        Options {
-            now: self.now,
-            transaction_slots: self.transaction_slots,
-        }
+        Options { now: self.now, transaction_slots: self.transaction_slots }
     }
 }
 
@@ -157,14 +145,10 @@ fn of_volume(
     let analyzed = snapshot.analyzed(volume, options.facts());
     let view = analyzed.view.clone().filter(|_| options.rules.is_kaas());
     let view = view.unwrap_or_else(|| View::new(assignment, &options.rules).into());
-    let (mut lookup, mut notes) = (
-        kaas::explain(&view, group, &options.rules),
-        kaas::notes(volume, group),
-    );
+    let (mut lookup, mut notes) =
+        (kaas::explain(&view, group, &options.rules), kaas::notes(volume, group));
     let mut findings = analyzed.group_findings(volume, group);
-    let mut limits = options
-        .limits
-        .unwrap_or_else(|| analyzed.report.verdict.unchecked.clone());
+    let mut limits = options.limits.unwrap_or_else(|| analyzed.report.verdict.unchecked.clone());
     let matters = (findings.iter()).any(|one| one.kind.matters() && one.kind.depends_on_version());
     limits.extend(version::limit(volume.version, matters));
     if options.redact {
@@ -176,26 +160,17 @@ fn of_volume(
     }
     notes.push(match options.redact {
         true => keys::EXPLAIN_REDACTED.into(),
-        false => Message::new(keys::EXPLAIN_KAFKA).with(
-            "partition",
-            partition_for(group, Tables::default().partition_count()),
-        ),
+        false => Message::new(keys::EXPLAIN_KAFKA)
+            .with("partition", partition_for(group, Tables::default().partition_count())),
     });
     let named = |name| Layout::default().named(name);
-    let conclusion = Message::new(if lookup.served {
-        keys::EXPLAIN_SERVED
-    } else {
-        keys::EXPLAIN_UNSERVED
-    })
-    .with("group", named(Some(&*lookup.group_id)))
-    .with("broker", named(lookup.coordinator.as_deref()))
-    .with("health", vec![layout::kaas::state(lookup.health)]);
-    let answer = source::Answer {
-        limits,
-        notes,
-        target,
-        ..of_group(conclusion, lookup.served, &findings)
-    };
+    let conclusion =
+        Message::new(if lookup.served { keys::EXPLAIN_SERVED } else { keys::EXPLAIN_UNSERVED })
+            .with("group", named(Some(&*lookup.group_id)))
+            .with("broker", named(lookup.coordinator.as_deref()))
+            .with("health", vec![layout::kaas::state(lookup.health)]);
+    let answer =
+        source::Answer { limits, notes, target, ..of_group(conclusion, lookup.served, &findings) };
     let (shown, kinds) = (lookup.clone(), findings::by_kind(&findings));
     let document =
         move |answer: &source::Answer, layout, _: &[String]| -> Doc {
@@ -220,18 +195,12 @@ fn of_tables(
     target: Target,
 ) -> KafkaExplanation {
     let lookup =
-        snapshot
-            .explainer(tables, options.redact)
-            .explain(tables, group, options.partitions);
+        snapshot.explainer(tables, options.redact).explain(tables, group, options.partitions);
     let answer = source::Answer {
         limits: lookup.unchecked.clone(),
         notes: lookup.notes.clone(),
         target,
-        ..of_group(
-            lookup.headline.clone(),
-            lookup.served != Some(false),
-            &lookup.findings,
-        )
+        ..of_group(lookup.headline.clone(), lookup.served != Some(false), &lookup.findings)
     };
     let shown = lookup.clone();
     let document = move |answer: &source::Answer, layout: Layout, _: &[String]| -> Doc {
@@ -249,25 +218,12 @@ fn of_tables(
             ),
             layout.section(
                 keys::KAFKA_LOOKUP,
-                [Block::numbered(
-                    shown.steps.iter().map(|step| text(&step.text)),
-                )],
+                [Block::numbered(shown.steps.iter().map(|step| text(&step.text)))],
             ),
-            layout.section(
-                keys::KAFKA_FIND_LEADER,
-                [Block::Commands {
-                    lines: vec![command],
-                }],
-            ),
+            layout.section(keys::KAFKA_FIND_LEADER, [Block::Commands { lines: vec![command] }]),
         ];
         let findings = findings::sections(findings::by_kind(&shown.findings), answer, layout);
-        Box::new(
-            start
-                .concat()
-                .into_iter()
-                .chain(findings)
-                .chain(end.concat()),
-        )
+        Box::new(start.concat().into_iter().chain(findings).chain(end.concat()))
     };
     KafkaExplanation {
         system: Flavor::Kafka,
@@ -277,23 +233,16 @@ fn of_tables(
 }
 
 fn of_group(conclusion: Message, is_served: bool, findings: &[Problem]) -> source::Answer {
-    let count = |severity| {
-        u64_of(
-            findings
-                .iter()
-                .filter(|one| one.kind.severity == severity)
-                .count(),
-        )
-    };
+    let count =
+        |severity| u64_of(findings.iter().filter(|one| one.kind.severity == severity).count());
     let (errors, warnings) = (count(Severity::Error), count(Severity::Warning));
     let tone = match (is_served, errors, warnings) {
         (true, 0, 0) => Tone::Neutral,
         (true, 0, _) => Tone::Warning,
         _ => Tone::Error,
     };
-    let reason = Message::new(keys::EXPLAIN_PROBLEMS)
-        .with("errors", errors)
-        .with("warnings", warnings);
+    let reason =
+        Message::new(keys::EXPLAIN_PROBLEMS).with("errors", errors).with("warnings", warnings);
     source::Answer {
         reason: (errors + warnings > 0).then_some(reason),
         ..source::Answer::new(tone, conclusion)
@@ -302,11 +251,5 @@ fn of_group(conclusion: Message, is_served: bool, findings: &[Problem]) -> sourc
 
 /// The notes have a section of their own.
 fn opening(answer: &source::Answer, layout: Layout) -> Vec<Block> {
-    answer.blocks(
-        Layout {
-            all: false,
-            ..layout
-        },
-        None,
-    )
+    answer.blocks(Layout { all: false, ..layout }, None)
 }

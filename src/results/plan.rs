@@ -210,10 +210,7 @@ pub fn plan_with(
     inspect: impl FnOnce(&AnsweredRollout),
 ) -> Result<Plan, Error> {
     let (extras, redact) = (snapshot.extras(), options.redact);
-    let mut ignore = options
-        .ignore
-        .unless_redacted(redact)
-        .map_err(Error::of("ignore"))?;
+    let mut ignore = options.ignore.unless_redacted(redact).map_err(Error::of("ignore"))?;
     let assumptions = options.assumptions.ignoring(&mut ignore);
     let (system, paths, mut planned) = match snapshot.contents() {
         Contents::Volume(volume) => {
@@ -231,15 +228,9 @@ pub fn plan_with(
                 )
             });
             let hidden = |error: ArgumentError| {
-                redaction
-                    .iter()
-                    .fold(error, |error, names| names.refusal(error))
+                redaction.iter().fold(error, |error, names| names.refusal(error))
             };
-            (
-                Flavor::Kaas,
-                options.paths,
-                planned.map_err(hidden).map_err(Error::of("changes"))?,
-            )
+            (Flavor::Kaas, options.paths, planned.map_err(hidden).map_err(Error::of("changes"))?)
         }
         Contents::Tables(tables) => {
             let changes = json::parse(changes).map_err(Error::of("changes"))?;
@@ -256,9 +247,7 @@ pub fn plan_with(
         }
     };
     planned.answer = ignore.noted(
-        planned
-            .answer
-            .at(Target::new(&[extras], paths, ignore.texts()).unless_redacted(redact)),
+        planned.answer.at(Target::new(&[extras], paths, ignore.texts()).unless_redacted(redact)),
     );
     inspect(&planned);
     let is_damaged = snapshot
@@ -276,9 +265,7 @@ pub fn plan_with(
                 )
             },
         ),
-        gate: planned
-            .gate
-            .unwrap_or_else(|| without_conditions(is_damaged)),
+        gate: planned.gate.unwrap_or_else(|| without_conditions(is_damaged)),
         verdict: rollout.verdict,
         ignored: ignored(&ignore),
         groups: rollout.plan.groups,
@@ -291,21 +278,11 @@ pub fn plan_with(
     let steps = rollout.plan.steps.into_iter();
     Ok(match system {
         Flavor::Kaas => {
-            let steps = steps
-                .map(|own| KaasPlanStep {
-                    version: own.version,
-                    step: own.into(),
-                })
-                .collect();
+            let steps =
+                steps.map(|own| KaasPlanStep { version: own.version, step: own.into() }).collect();
             Plan::Kaas(
-                KaasPlan {
-                    system,
-                    forecast,
-                    steps,
-                    wrong: rollout.wrong,
-                    order: rollout.order,
-                }
-                .into(),
+                KaasPlan { system, forecast, steps, wrong: rollout.wrong, order: rollout.order }
+                    .into(),
             )
         }
         Flavor::Kafka => {
@@ -314,14 +291,7 @@ pub fn plan_with(
                 step: own.into(),
                 unavailable: unavailable.next().unwrap_or_default(),
             });
-            Plan::Kafka(
-                KafkaPlan {
-                    system,
-                    forecast,
-                    steps: steps.collect(),
-                }
-                .into(),
-            )
+            Plan::Kafka(KafkaPlan { system, forecast, steps: steps.collect() }.into())
         }
     })
 }
@@ -342,10 +312,7 @@ impl From<source::PlanStep> for PlanStep {
 
 fn loads(all: &[source::Load]) -> Vec<Load> {
     all.iter()
-        .map(|own| Load {
-            broker: own.broker.clone(),
-            groups: own.entries + own.hash,
-        })
+        .map(|own| Load { broker: own.broker.clone(), groups: own.entries + own.hash })
         .collect()
 }
 
@@ -354,10 +321,6 @@ pub(crate) fn without_conditions(is_damaged: bool) -> Gate {
     let missing = Vec::from_iter(is_damaged.then(|| orrery_analysis::keys::GATE_DAMAGED.into()));
     Gate::new(
         Vec::new(),
-        Coverage {
-            read: vec![keys::GATE_NO_CONDITION.into()],
-            missing,
-            assumed: Vec::new(),
-        },
+        Coverage { read: vec![keys::GATE_NO_CONDITION.into()], missing, assumed: Vec::new() },
     )
 }

@@ -183,11 +183,7 @@ impl DesignReview {
     #[must_use]
     pub fn new(comparison: Comparison, has_gate: bool, lang: Locale) -> Option<Self> {
         let text = |message: &Message| message.text_in(lang);
-        let answer = if has_gate {
-            comparison.gated_answer()
-        } else {
-            comparison.answer()
-        }?;
+        let answer = if has_gate { comparison.gated_answer() } else { comparison.answer() }?;
         let changes = comparison.changes.iter();
         let differences = comparison.differences.iter().map(|own| DesignDifference {
             code: own.code,
@@ -207,24 +203,13 @@ impl DesignReview {
                 .collect(),
             differences: differences.collect(),
             situations: situations(&comparison.table, lang),
-            events: comparison
-                .events
-                .iter()
-                .map(|own| event(own, lang))
-                .collect(),
-            guarantees: comparison
-                .guarantees
-                .iter()
-                .map(|own| guarantee(own, lang))
-                .collect(),
+            events: comparison.events.iter().map(|own| event(own, lang)).collect(),
+            guarantees: comparison.guarantees.iter().map(|own| guarantee(own, lang)).collect(),
             searched: comparison.searched.as_ref().map(text),
             upgrade: comparison
                 .upgrade
                 .as_ref()
-                .map(|(groups, own)| DesignUpgrade {
-                    disputed_groups: *groups,
-                    text: text(own),
-                }),
+                .map(|(groups, own)| DesignUpgrade { disputed_groups: *groups, text: text(own) }),
             remarks: comparison.remarks.iter().map(text).collect(),
             answer: Answer::with_document(
                 answer,
@@ -256,21 +241,14 @@ fn rules(changes: &[DesignChange]) -> Vec<&'static str> {
 }
 
 fn situations(table: &Table, lang: Locale) -> Situations {
-    let designs = table
-        .columns
-        .iter()
-        .enumerate()
-        .map(|(index, column)| SituationDesign {
-            name: design_name(column.design).text_in(lang),
-            rules: column.design.changes().collect(),
-            is_chosen: index == table.chosen,
-            real_runs: column.real_runs().map(|own| own.text_in(lang)),
-        });
+    let designs = table.columns.iter().enumerate().map(|(index, column)| SituationDesign {
+        name: design_name(column.design).text_in(lang),
+        rules: column.design.changes().collect(),
+        is_chosen: index == table.chosen,
+        real_runs: column.real_runs().map(|own| own.text_in(lang)),
+    });
     let row = |situation: Situation| {
-        let outcomes = table
-            .columns
-            .iter()
-            .filter_map(|column| column.outcome(situation));
+        let outcomes = table.columns.iter().filter_map(|column| column.outcome(situation));
         SituationRow {
             situation: situation.into(),
             text: situation.clause().text_in(lang),
@@ -282,10 +260,7 @@ fn situations(table: &Table, lang: Locale) -> Situations {
                 .collect(),
         }
     };
-    Situations {
-        designs: designs.collect(),
-        rows: Situation::ALL.map(row).into(),
-    }
+    Situations { designs: designs.collect(), rows: Situation::ALL.map(row).into() }
 }
 
 fn event(event: &EventRows, lang: Locale) -> DesignEvent {
@@ -316,11 +291,7 @@ fn guarantee(row: &GuaranteeRow, lang: Locale) -> DesignGuarantee {
     let side = |verdict: &Verdict, state: &Message| DesignVerdict {
         holds: verdict.steps.is_empty(),
         text: state.text_in(lang),
-        steps: verdict
-            .steps
-            .iter()
-            .map(|step| step.text_in(lang))
-            .collect(),
+        steps: verdict.steps.iter().map(|step| step.text_in(lang)).collect(),
         scenario: verdict.scenario.clone(),
     };
     let ([kaas, design], [kaas_state, design_state]) = (&row.verdicts, &row.states);

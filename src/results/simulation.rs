@@ -43,10 +43,7 @@ pub struct DeploymentComparison {
 impl DeploymentComparison {
     #[must_use]
     pub fn new(runs: deployment::DeploymentComparison, lang: Locale) -> Self {
-        Self {
-            answer: Answer::new(runs.answer(), lang),
-            runs,
-        }
+        Self { answer: Answer::new(runs.answer(), lang), runs }
     }
 }
 

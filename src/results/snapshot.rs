@@ -126,10 +126,7 @@ impl Snapshot {
 
     /// The time of the snapshot is the default of `now`.
     pub(crate) fn completed(&self, options: Options) -> Options {
-        Options {
-            now: options.now.or(self.extras().time),
-            ..options
-        }
+        Options { now: options.now.or(self.extras().time), ..options }
     }
 
     pub(crate) fn redaction(&self, volume: &Volume) -> &Redaction {
@@ -156,19 +153,14 @@ impl Snapshot {
                 &mut Ignore::default(),
             )
         };
-        last.get_or_insert_with(|| (options, analyze().into()))
-            .1
-            .clone()
+        last.get_or_insert_with(|| (options, analyze().into())).1.clone()
     }
 }
 
 /// The assignment, or the reason why brokers reject it as an error in this argument.
 pub(crate) fn accepted(volume: &Volume, argument: &'static str) -> Result<Arc<Assignment>, Error> {
     let file = volume.assignment_path();
-    let accepted = assignment_of(volume).map_err(|cause| Error {
-        argument,
-        file: Some(file),
-        cause,
-    })?;
+    let accepted =
+        assignment_of(volume).map_err(|cause| Error { argument, file: Some(file), cause })?;
     Ok(accepted.assignment.clone())
 }

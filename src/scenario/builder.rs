@@ -19,12 +19,7 @@ impl ScenarioBuilder {
     pub fn new(head: Head) -> Self {
         Self {
             context: Context::new(&head),
-            scenario: Scenario {
-                added: Vec::new(),
-                head,
-                steps: Vec::new(),
-                source: None,
-            },
+            scenario: Scenario { added: Vec::new(), head, steps: Vec::new(), source: None },
         }
     }
 

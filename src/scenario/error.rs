@@ -29,9 +29,7 @@ pub struct Problem {
 impl ScenarioError {
     /// A single problem.
     pub(crate) fn of(problem: Problem) -> Self {
-        Self {
-            problems: vec![problem],
-        }
+        Self { problems: vec![problem] }
     }
 }
 
@@ -107,12 +105,7 @@ impl<'p> Path<'p> {
 
     /// A problem at this path and position.
     pub(crate) fn problem_at(&self, at: Pos, message: Message) -> Problem {
-        Problem {
-            path: self.to_string(),
-            step: self.step(),
-            at,
-            message,
-        }
+        Problem { path: self.to_string(), step: self.step(), at, message }
     }
 
     /// A problem at a path relative to this one.
@@ -146,8 +139,5 @@ impl Display for Path<'_> {
 }
 
 fn is_plain(key: &str) -> bool {
-    !key.is_empty()
-        && key
-            .chars()
-            .all(|c| c.is_ascii_alphanumeric() || "$_-".contains(c))
+    !key.is_empty() && key.chars().all(|c| c.is_ascii_alphanumeric() || "$_-".contains(c))
 }

@@ -11,11 +11,7 @@ use super::value::{array, members, number, object, string};
 pub(super) fn default_version(api: &Api, join: Option<&Request>) -> u64 {
     let sends_epoch = matches!(api.name.as_str(), "OffsetCommit" | "OffsetFetch")
         && join.is_some_and(Request::is_consumer_heartbeat);
-    if sends_epoch {
-        MEMBER_EPOCH_SINCE.unsigned_abs().into()
-    } else {
-        api.default
-    }
+    if sends_epoch { MEMBER_EPOCH_SINCE.unsigned_abs().into() } else { api.default }
 }
 
 /// The full body of a request step. `join` is the request that its `member` names.
@@ -33,10 +29,7 @@ pub(super) fn body(step: &Json, api: &Api, version: u64, join: Option<&Request>)
     if api.name == "JoinGroup" {
         body.fill_join_defaults();
     }
-    Json {
-        at: body.at,
-        kind: Kind::Object(body.fields),
-    }
+    Json { at: body.at, kind: Kind::Object(body.fields) }
 }
 
 struct Builder<'a> {

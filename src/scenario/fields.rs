@@ -83,25 +83,15 @@ pub(super) fn api_names() -> &'static [&'static str] {
 
 /// The APIs that a network fault can name. Only a lab's real clients send the last four.
 pub fn fault_apis() -> &'static [&'static str] {
-    static NAMES: LazyLock<Vec<&str>> = LazyLock::new(|| {
-        [
-            api_names(),
-            &["Produce", "Fetch", "ListOffsets", "Metadata"],
-        ]
-        .concat()
-    });
+    static NAMES: LazyLock<Vec<&str>> =
+        LazyLock::new(|| [api_names(), &["Produce", "Fetch", "ListOffsets", "Metadata"]].concat());
     &NAMES
 }
 
 /// The names of all errors but `NONE`.
 pub(super) fn failure_names() -> &'static [&'static str] {
     static NAMES: LazyLock<Vec<&str>> = LazyLock::new(|| {
-        TABLES
-            .errors
-            .keys()
-            .map(String::as_str)
-            .filter(|name| *name != "NONE")
-            .collect()
+        TABLES.errors.keys().map(String::as_str).filter(|name| *name != "NONE").collect()
     });
     &NAMES
 }
@@ -129,9 +119,7 @@ impl Api {
 
     /// Whether a request of this version carries the field.
     pub fn has_request_field(&self, field: &str, version: u64) -> bool {
-        self.request
-            .iter()
-            .any(|known| known.name == field && known.is_in(version))
+        self.request.iter().any(|known| known.name == field && known.is_in(version))
     }
 
     /// Removes the response fields that this version lacks.
@@ -148,8 +136,7 @@ impl Api {
                 Part::Element(_) if in_array => in_array = false,
                 Part::Field(name) if !in_array => {
                     let field = fields.and_then(|all| {
-                        all.iter()
-                            .find(|known| known.name == name && known.is_in(version))
+                        all.iter().find(|known| known.name == name && known.is_in(version))
                     });
                     let Some(field) = field else { return false };
                     in_array = field.array;
@@ -164,9 +151,7 @@ impl Api {
 
 fn trim(value: &mut Json, fields: &[Field], version: u64) {
     match &mut value.kind {
-        Kind::Array(items) => items
-            .iter_mut()
-            .for_each(|item| trim(item, fields, version)),
+        Kind::Array(items) => items.iter_mut().for_each(|item| trim(item, fields, version)),
         Kind::Object(given) => given.retain_mut(|given| {
             let known = fields.iter().find(|field| field.name == given.key);
             if let Some(field) = known.filter(|field| field.kind == Type::Struct) {
@@ -231,11 +216,7 @@ impl TryFrom<String> for Type {
             "int16" => signed(16),
             "int32" => signed(32),
             "int64" => signed(64),
-            "uint16" => Self::Int {
-                low: 0,
-                high: 0xffff,
-                is_64: false,
-            },
+            "uint16" => Self::Int { low: 0, high: 0xffff, is_64: false },
             _ => return Err(format!("unknown type {name}")),
         })
     }
@@ -272,9 +253,7 @@ fn named_apis<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<Api>, D:
 
 fn named_fields<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<Field>, D::Error> {
     let fields = IndexMap::<String, Field>::deserialize(deserializer)?.into_iter();
-    Ok(fields
-        .map(|(name, field)| Field { name, ..field })
-        .collect())
+    Ok(fields.map(|(name, field)| Field { name, ..field }).collect())
 }
 
 fn empty_array() -> Json {
@@ -282,12 +261,7 @@ fn empty_array() -> Json {
 }
 
 const KAFKA_ONLY: &[&str] = &["WriteTxnMarkers"];
-const KAAS_ONLY: &[&str] = &[
-    "InitProducerId",
-    "AddOffsetsToTxn",
-    "AddPartitionsToTxn",
-    "EndTxn",
-];
+const KAAS_ONLY: &[&str] = &["InitProducerId", "AddOffsetsToTxn", "AddPartitionsToTxn", "EndTxn"];
 /// docs/SCENARIO.md, Limits.
 pub(super) const STRING_MAX: i128 = 32_768;
 
@@ -298,20 +272,8 @@ mod tests {
     #[test]
     fn the_tables_are_read_completely() {
         assert_eq!((TABLES.errors.len(), TABLES.apis.len()), (129, 19));
-        assert!(
-            api("JoinGroup")
-                .unwrap()
-                .has_response_path(".members[0].memberId", 9)
-        );
-        assert!(
-            !api("JoinGroup")
-                .unwrap()
-                .has_response_path(".members.memberId", 9)
-        );
-        assert!(
-            !api("JoinGroup")
-                .unwrap()
-                .has_response_path(".skipAssignment", 8)
-        );
+        assert!(api("JoinGroup").unwrap().has_response_path(".members[0].memberId", 9));
+        assert!(!api("JoinGroup").unwrap().has_response_path(".members.memberId", 9));
+        assert!(!api("JoinGroup").unwrap().has_response_path(".skipAssignment", 8));
     }
 }

@@ -207,27 +207,18 @@ impl Scenario {
     /// # Errors
     /// The head or a step violates a rule or limit of the format.
     pub fn compose(head: &Head, steps: &[Step]) -> Result<Self, ScenarioError> {
-        parse(&to_text(
-            &write::head_json(head),
-            steps.iter().map(|step| &step.source),
-        ))
+        parse(&to_text(&write::head_json(head), steps.iter().map(|step| &step.source)))
     }
 
     /// Writes the file, with one head field or step on each line. [`parse`] restores the scenario.
     #[must_use]
     pub fn to_text(&self) -> String {
-        to_text(
-            &self.head_source(),
-            self.steps.iter().map(|step| &step.source),
-        )
+        to_text(&self.head_source(), self.steps.iter().map(|step| &step.source))
     }
 
     /// When the consumers have reacted to the last step. A last step that is an expectation sets the end itself.
     pub fn settled_end(&self) -> Millis {
-        let has_consumers = self
-            .steps
-            .iter()
-            .any(|step| step.source.get("client").is_some());
+        let has_consumers = self.steps.iter().any(|step| step.source.get("client").is_some());
         self.steps.last().map_or(0, |last| match last.action {
             Action::Expect(_) => last.at,
             _ => last.at + if has_consumers { SETTLE_MS } else { 0 },

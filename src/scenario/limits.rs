@@ -15,16 +15,10 @@ pub struct FileLimits {
 }
 
 impl FileLimits {
-    pub(crate) const ORDINARY: Self = Self {
-        bytes: FILE_MAX,
-        steps: 5_000,
-    };
+    pub(crate) const ORDINARY: Self = Self { bytes: FILE_MAX, steps: 5_000 };
 
     /// A lab writes a step for every heartbeat.
-    pub const RECORDING: Self = Self {
-        bytes: 16 << 20,
-        steps: 50_000,
-    };
+    pub const RECORDING: Self = Self { bytes: 16 << 20, steps: 50_000 };
 
     pub fn of(head: &Json) -> Self {
         match head.get("recording") {

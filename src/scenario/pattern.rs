@@ -34,10 +34,7 @@ fn matches(pattern: &Json, actual: &Json, exact: bool) -> bool {
         return match (name, &actual.kind) {
             ("$ordered", Kind::Array(items)) => list(operand).is_some_and(|all| {
                 all.len() == items.len()
-                    && all
-                        .iter()
-                        .zip(items)
-                        .all(|(pattern, item)| matches(pattern, item, exact))
+                    && all.iter().zip(items).all(|(pattern, item)| matches(pattern, item, exact))
             }),
             ("$exactly", _) => matches_fields(operand, actual, true),
             _ => holds(name, operand, actual, exact),
@@ -60,16 +57,10 @@ fn matches_fields(pattern: &Json, actual: &Json, exact: bool) -> bool {
     let Kind::Object(present) = &actual.kind else {
         return false;
     };
-    members(pattern).iter().all(|field| {
-        matches(
-            &field.value,
-            member(actual, &field.key).unwrap_or(&NULL),
-            exact,
-        )
-    }) && (!exact
-        || present
-            .iter()
-            .all(|field| member(pattern, &field.key).is_some()))
+    members(pattern)
+        .iter()
+        .all(|field| matches(&field.value, member(actual, &field.key).unwrap_or(&NULL), exact))
+        && (!exact || present.iter().all(|field| member(pattern, &field.key).is_some()))
 }
 
 /// Whether a scalar matches.
@@ -100,17 +91,12 @@ pub(crate) fn filled(pattern: &Json, actual: &Json, write: &dyn Fn(&Json) -> Jso
                     ..field.clone()
                 });
             }
-            Some(Json {
-                kind: Kind::Object(out),
-                at: pattern.at,
-            })
+            Some(Json { kind: Kind::Object(out), at: pattern.at })
         }
         Kind::Array(items) => {
             let mut open: Vec<&Json> = list(actual)?.iter().collect();
             for item in items.iter().filter(|item| !has_placeholder(item)) {
-                let taken = open
-                    .iter()
-                    .position(|element| matches(item, element, false))?;
+                let taken = open.iter().position(|element| matches(item, element, false))?;
                 open.remove(taken);
             }
             let mut open = open.into_iter();
@@ -121,10 +107,7 @@ pub(crate) fn filled(pattern: &Json, actual: &Json, write: &dyn Fn(&Json) -> Jso
                     Some(item.clone())
                 }
             });
-            Some(Json {
-                kind: Kind::Array(items.collect::<Option<_>>()?),
-                at: pattern.at,
-            })
+            Some(Json { kind: Kind::Array(items.collect::<Option<_>>()?), at: pattern.at })
         }
         _ if has_placeholder(pattern) => None,
         _ => Some(pattern.clone()),
@@ -148,9 +131,7 @@ pub fn escaped(value: &Json) -> Json {
         Kind::String(text) if text.starts_with('$') => string(format!("${text}")),
         Kind::Array(items) => array(items.iter().map(escaped)),
         Kind::Object(fields) => super::value::object(
-            fields
-                .iter()
-                .map(|field| (field.key.clone(), escaped(&field.value))),
+            fields.iter().map(|field| (field.key.clone(), escaped(&field.value))),
         ),
         _ => value.clone(),
     }
@@ -162,11 +143,8 @@ fn compare(pattern: &Json, actual: &Json, exact: bool, path: &Path<'_>, out: &mu
             ("$ordered", Kind::Array(items))
                 if list(operand).is_some_and(|all| all.len() == items.len()) =>
             {
-                for (at, (pattern, item)) in list(operand)
-                    .unwrap_or_default()
-                    .iter()
-                    .zip(items)
-                    .enumerate()
+                for (at, (pattern, item)) in
+                    list(operand).unwrap_or_default().iter().zip(items).enumerate()
                 {
                     compare(pattern, item, exact, &path.index(at), out);
                 }
@@ -203,17 +181,10 @@ fn compare_set(
             Some(taken) => *taken = None,
             None => missing.push(element),
         }
-        first += open
-            .iter()
-            .skip(first)
-            .take_while(|item| item.is_none())
-            .count();
+        first += open.iter().skip(first).take_while(|item| item.is_none()).count();
     }
-    let left: Vec<(usize, &Json)> = open
-        .iter()
-        .enumerate()
-        .filter_map(|(at, item)| Some((at, (*item)?)))
-        .collect();
+    let left: Vec<(usize, &Json)> =
+        open.iter().enumerate().filter_map(|(at, item)| Some((at, (*item)?))).collect();
     match (missing.as_slice(), left.as_slice()) {
         // With one missing and one unexpected element, report how they differ.
         ([wanted], [(at, left)]) => compare(wanted, left, exact, &path.index(*at), out),
@@ -243,10 +214,7 @@ fn compare_fields(
         }
     }
     if exact {
-        for field in present
-            .iter()
-            .filter(|field| member(pattern, &field.key).is_none())
-        {
+        for field in present.iter().filter(|field| member(pattern, &field.key).is_none()) {
             out.push(difference(&NULL, &field.value, &path.key(&field.key)));
         }
     }
@@ -265,12 +233,12 @@ fn holds(name: &str, operand: &Json, actual: &Json, exact: bool) -> bool {
             list(operand).is_some_and(|all| all.iter().any(|pattern| matches(pattern, actual)))
         }
         "$not" => !matches(operand, actual),
-        "$atMost" => integer(actual)
-            .zip(integer(operand))
-            .is_some_and(|(number, most)| number <= most),
-        "$atLeast" => integer(actual)
-            .zip(integer(operand))
-            .is_some_and(|(number, least)| number >= least),
+        "$atMost" => {
+            integer(actual).zip(integer(operand)).is_some_and(|(number, most)| number <= most)
+        }
+        "$atLeast" => {
+            integer(actual).zip(integer(operand)).is_some_and(|(number, least)| number >= least)
+        }
         "$size" => length.is_some_and(|length| matches(operand, &number(u64_of(length)))),
         "$contains" => {
             list(actual).is_some_and(|items| items.iter().any(|item| matches(operand, item)))
@@ -302,23 +270,14 @@ pub fn literal(pattern: &str) -> &str {
 }
 
 fn difference(pattern: &Json, actual: &Json, path: &Path<'_>) -> Difference {
-    Difference {
-        path: path.to_string(),
-        expected: pattern.clone(),
-        got: actual.clone(),
-    }
+    Difference { path: path.to_string(), expected: pattern.clone(), got: actual.clone() }
 }
 
 /// Formats a difference for assertions.
 #[cfg(test)]
 fn shown(difference: &Difference) -> String {
     use super::value::OneLine;
-    format!(
-        "{}: {} / {}",
-        difference.path,
-        OneLine(&difference.expected),
-        OneLine(&difference.got)
-    )
+    format!("{}: {} / {}", difference.path, OneLine(&difference.expected), OneLine(&difference.got))
 }
 
 /// The maximum number of missing, and of unexpected, array elements in a report.
@@ -341,29 +300,17 @@ mod tests {
         (r#"["a","a"]"#, r#"["a","b"]"#, &[r#"$[1]: "a" / "b""#]),
         (r#"["a"]"#, r#"["a","b"]"#, &[r#"$: ["a"] / ["a", "b"]"#]),
         // The first element not yet taken that it matches, in turn: the rule is greedy.
-        (
-            r#"[{},{"a":1}]"#,
-            r#"[{"a":1},{"b":1}]"#,
-            &["$[1].a: 1 / null"],
-        ),
+        (r#"[{},{"a":1}]"#, r#"[{"a":1},{"b":1}]"#, &["$[1].a: 1 / null"]),
         (r#"[1,2,3]"#, "[3,4,5]", &["$: 1 / [4, 5]", "$: 2 / [4, 5]"]),
         (
             r#"{"$ordered":["a","b"]}"#,
             r#"["b","a"]"#,
             &[r#"$[0]: "a" / "b""#, r#"$[1]: "b" / "a""#],
         ),
-        (
-            r#"{"$ordered":["a"]}"#,
-            r#"["a","b"]"#,
-            &[r#"$: {"$ordered": ["a"]} / ["a", "b"]"#],
-        ),
+        (r#"{"$ordered":["a"]}"#, r#"["a","b"]"#, &[r#"$: {"$ordered": ["a"]} / ["a", "b"]"#]),
         (r#"{"$ordered":[{"id":"a"}]}"#, r#"[{"id":"a","x":1}]"#, &[]),
         (r#"{"$oneOf":["a",null]}"#, "null", &[]),
-        (
-            r#"{"$oneOf":["a","b"]}"#,
-            r#""c""#,
-            &[r#"$: {"$oneOf": ["a", "b"]} / "c""#],
-        ),
+        (r#"{"$oneOf":["a","b"]}"#, r#""c""#, &[r#"$: {"$oneOf": ["a", "b"]} / "c""#]),
         (r#"{"$not":"a"}"#, r#""a""#, &[r#"$: {"$not": "a"} / "a""#]),
         (r#"{"$not":"a"}"#, "null", &[]),
         (r#"{"$atMost":3}"#, "3", &[]),
@@ -375,29 +322,13 @@ mod tests {
         (r#"{"$size":2}"#, r#"{"a":1,"b":2}"#, &[]),
         (r#"{"$size":{"$atMost":1}}"#, r#""é""#, &[]),
         (r#"{"$size":0}"#, "null", &[r#"$: {"$size": 0} / null"#]),
-        (
-            r#"{"$contains":{"a":1}}"#,
-            r#"[{"a":2},{"a":1,"b":2}]"#,
-            &[],
-        ),
-        (
-            r#"{"$contains":1}"#,
-            "[2]",
-            &[r#"$: {"$contains": 1} / [2]"#],
-        ),
+        (r#"{"$contains":{"a":1}}"#, r#"[{"a":2},{"a":1,"b":2}]"#, &[]),
+        (r#"{"$contains":1}"#, "[2]", &[r#"$: {"$contains": 1} / [2]"#]),
         (r#"{"$exactly":{"a":1}}"#, r#"{"a":1}"#, &[]),
-        (
-            r#"{"$exactly":{"a":1}}"#,
-            r#"{"a":1,"b":2}"#,
-            &["$.b: null / 2"],
-        ),
+        (r#"{"$exactly":{"a":1}}"#, r#"{"a":1,"b":2}"#, &["$.b: null / 2"]),
         (r#"{"$any":true}"#, "false", &[]),
         (r#"{"$any":true}"#, "null", &[r#"$: {"$any": true} / null"#]),
-        (
-            r#"{"a":{"$any":true}}"#,
-            "{}",
-            &[r#"$.a: {"$any": true} / null"#],
-        ),
+        (r#"{"a":{"$any":true}}"#, "{}", &[r#"$.a: {"$any": true} / null"#]),
         (r#""$$a""#, r#""$a""#, &[]),
         (r#""$a""#, r#""$a""#, &[]),
         ("1", "1.0", &[]),
@@ -409,11 +340,7 @@ mod tests {
             "9007199254740992",
             &[r#"$: "9007199254740993" / 9007199254740992"#],
         ),
-        (
-            r#"{"__proto__":1}"#,
-            r#"{"__proto__":2}"#,
-            &["$.__proto__: 1 / 2"],
-        ),
+        (r#"{"__proto__":1}"#, r#"{"__proto__":2}"#, &["$.__proto__: 1 / 2"]),
     ];
 
     #[test]
@@ -436,10 +363,7 @@ mod tests {
             &parse(r#"{"a":{"b":1,"c":2}}"#).unwrap(),
             true,
         );
-        assert_eq!(
-            exact.iter().map(shown).collect::<Vec<_>>(),
-            ["$.a.c: null / 2"]
-        );
+        assert_eq!(exact.iter().map(shown).collect::<Vec<_>>(), ["$.a.c: null / 2"]);
     }
 
     #[test]
@@ -450,10 +374,7 @@ mod tests {
         };
         let found = differences(&nested("1"), &nested("2"), false);
         let place = "[0]".repeat(100);
-        assert_eq!(
-            found.iter().map(shown).collect::<Vec<_>>(),
-            [format!("${place}: 1 / 2")]
-        );
+        assert_eq!(found.iter().map(shown).collect::<Vec<_>>(), [format!("${place}: 1 / 2")]);
         let nested_in_matchers = |inner: &str| {
             let text = format!("{}{inner}{}", r#"[{"$not":"#.repeat(50), "}]".repeat(50));
             parse(&text).unwrap()
@@ -475,14 +396,8 @@ mod tests {
             Some(r#"{"a": [2], "b": 1}"#)
         );
         assert_eq!(fill(r#""?""#, r#""$x""#).as_deref(), Some(r#""$$x""#));
-        assert_eq!(
-            fill(r#"["b","?"]"#, r#"["a","b"]"#).as_deref(),
-            Some(r#"["b", "a"]"#)
-        );
+        assert_eq!(fill(r#"["b","?"]"#, r#"["a","b"]"#).as_deref(), Some(r#"["b", "a"]"#));
         assert_eq!(fill(r#"{"$not":"?"}"#, "1"), None);
-        assert_eq!(
-            fill(r#"{"a":"?"}"#, "{}").as_deref(),
-            Some(r#"{"a": null}"#)
-        );
+        assert_eq!(fill(r#"{"a":"?"}"#, "{}").as_deref(), Some(r#"{"a": null}"#));
     }
 }

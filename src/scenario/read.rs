@@ -60,14 +60,8 @@ pub(crate) fn without_steps(
         let message = Message::new(keys::REQUEST_SNAPSHOT);
         return Err(Path::Root.key("snapshot").problem(snapshot, message).into());
     }
-    let options = ParseOptions {
-        snapshot: files,
-        ..ParseOptions::default()
-    };
-    Ok(Scenario {
-        steps: Vec::new(),
-        ..checked(&with_defaults(head), options)?
-    })
+    let options = ParseOptions { snapshot: files, ..ParseOptions::default() };
+    Ok(Scenario { steps: Vec::new(), ..checked(&with_defaults(head), options)? })
 }
 
 /// Parses the setup of a kaas cluster from a head in which every field is optional.
@@ -101,10 +95,7 @@ pub fn scenario_from_head(head: Json) -> Result<Scenario, ScenarioError> {
 /// Validates a scenario that is already a JSON value.
 pub fn checked(file: &Json, options: ParseOptions<'_>) -> Result<Scenario, ScenarioError> {
     let file = &*failover::expand(file)?;
-    let sources = file
-        .get("steps")
-        .and_then(Json::as_array)
-        .unwrap_or_default();
+    let sources = file.get("steps").and_then(Json::as_array).unwrap_or_default();
     let (head, well_formed) = parse_syntax(file, sources, options)?;
     let mut problems = Vec::new();
     check::head(file, &head, options, &mut problems);
@@ -116,10 +107,7 @@ pub fn checked(file: &Json, options: ParseOptions<'_>) -> Result<Scenario, Scena
     let mut context = Context::new(&head);
     let mut steps = Vec::with_capacity(sources.len());
     let (mut at, mut added) = (0, Vec::new());
-    for (index, (step, source)) in well_formed
-        .into_iter()
-        .zip(sources.iter().cloned())
-        .enumerate()
+    for (index, (step, source)) in well_formed.into_iter().zip(sources.iter().cloned()).enumerate()
     {
         at = step.at.unwrap_or(at);
         let path = STEPS.index(index);
@@ -129,12 +117,8 @@ pub fn checked(file: &Json, options: ParseOptions<'_>) -> Result<Scenario, Scena
                 parts.insert(0, with(Step::wait_until(at)?.source, "note", note.clone()));
             }
             added.extend(steps.len() + 1..steps.len() + parts.len());
-            within(
-                "steps",
-                u64_of(sources.len() + added.len()),
-                FileLimits::of(file).steps.into(),
-            )
-            .map_err(|error| path.problem(&source, error.message()))?;
+            within("steps", u64_of(sources.len() + added.len()), FileLimits::of(file).steps.into())
+                .map_err(|error| path.problem(&source, error.message()))?;
             problems.extend(
                 parts
                     .is_empty()
@@ -160,16 +144,8 @@ pub fn checked(file: &Json, options: ParseOptions<'_>) -> Result<Scenario, Scena
         return Err(problems.into());
     }
     let fields = members(file).iter().filter(|field| field.key != "steps");
-    let source = Json {
-        kind: Kind::Object(fields.cloned().collect()),
-        at: file.at,
-    };
-    Ok(Scenario {
-        head,
-        steps,
-        source: Some(source),
-        added,
-    })
+    let source = Json { kind: Kind::Object(fields.cloned().collect()), at: file.at };
+    Ok(Scenario { head, steps, source: Some(source), added })
 }
 
 /// Has the problems of a generated step reported at this position.
@@ -237,10 +213,7 @@ pub(crate) fn as_written(text: &str) -> Result<Json, ScenarioError> {
         ScenarioError::of(Problem {
             path: error.path,
             step: None,
-            at: Pos {
-                line: error.line,
-                column: error.column,
-            },
+            at: Pos { line: error.line, column: error.column },
             message: error.message,
         })
     })?;

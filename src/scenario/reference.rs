@@ -70,10 +70,7 @@ mod tests {
     #[test]
     fn references_have_a_name_and_a_path() {
         assert_eq!(reference("$j1.memberId"), Some(("j1", ".memberId")));
-        assert_eq!(
-            reference("$j1.members[0].memberId"),
-            Some(("j1", ".members[0].memberId"))
-        );
+        assert_eq!(reference("$j1.members[0].memberId"), Some(("j1", ".members[0].memberId")));
         assert_eq!(reference("$j-1[0]"), Some(("j-1", "[0]")));
         for text in ["$j1", "$.a", "$j1.", "$j1[x]", "$j1[0]a", "$$j1.a", "j1.a"] {
             assert_eq!(reference(text), None, "{text}");

@@ -25,15 +25,11 @@ impl Request {
     #[must_use]
     pub fn groups(&self) -> Vec<&str> {
         let is_of_groups = member(&self.body, "keyType").is_none_or(|kind| kind == &number(0));
-        let fields = GROUP_FIELDS
-            .iter()
-            .filter(|(_, is_key)| !is_key || is_of_groups);
+        let fields = GROUP_FIELDS.iter().filter(|(_, is_key)| !is_key || is_of_groups);
         let named = fields.filter_map(|(field, _)| member(&self.body, field));
         let named = named.flat_map(|value| list(value).unwrap_or(std::slice::from_ref(value)));
         let ids = named.filter_map(|value| text(value).or_else(|| text_of(value, "groupId")));
-        ids.filter(|id| reference(id).is_none())
-            .map(literal)
-            .collect()
+        ids.filter(|id| reference(id).is_none()).map(literal).collect()
     }
 }
 
@@ -59,26 +55,14 @@ mod tests {
             _ => Vec::new(),
         };
         let cases: [(&str, &[&str]); 5] = [
-            (
-                r#"{"request":"Heartbeat","body":{"groupId":"$$a"}}"#,
-                &["$a"],
-            ),
+            (r#"{"request":"Heartbeat","body":{"groupId":"$$a"}}"#, &["$a"]),
             (
                 r#"{"request":"OffsetFetch","body":{"groups":[{"groupId":"a"},{"groupId":"b"}]}}"#,
                 &["a", "b"],
             ),
-            (
-                r#"{"request":"DeleteGroups","body":{"groupsNames":["a"]}}"#,
-                &["a"],
-            ),
-            (
-                r#"{"request":"FindCoordinator","body":{"coordinatorKeys":["a"]}}"#,
-                &["a"],
-            ),
-            (
-                r#"{"request":"FindCoordinator","body":{"keyType":1,"coordinatorKeys":["a"]}}"#,
-                &[],
-            ),
+            (r#"{"request":"DeleteGroups","body":{"groupsNames":["a"]}}"#, &["a"]),
+            (r#"{"request":"FindCoordinator","body":{"coordinatorKeys":["a"]}}"#, &["a"]),
+            (r#"{"request":"FindCoordinator","body":{"keyType":1,"coordinatorKeys":["a"]}}"#, &[]),
         ];
         for (step, expected) in cases {
             assert_eq!(groups(step), expected, "{step}");
@@ -87,15 +71,8 @@ mod tests {
 
     #[test]
     fn each_system_takes_its_own_requests() {
-        let names = |flavor| {
-            requests(flavor)
-                .map(|api| api.name.as_str())
-                .collect::<Vec<_>>()
-        };
-        assert_eq!(
-            (names(Flavor::Kaas).len(), names(Flavor::Kafka).len()),
-            (18, 15)
-        );
+        let names = |flavor| requests(flavor).map(|api| api.name.as_str()).collect::<Vec<_>>();
+        assert_eq!((names(Flavor::Kaas).len(), names(Flavor::Kafka).len()), (18, 15));
         assert!(names(Flavor::Kafka).contains(&"WriteTxnMarkers"));
     }
 }

@@ -278,11 +278,7 @@ impl StateQuery {
 
     /// The query for a group's coordinator.
     pub fn owner(group: &str, via: Option<String>) -> Self {
-        Self::Owner {
-            id: group.to_owned(),
-            via,
-            txn: false,
-        }
+        Self::Owner { id: group.to_owned(), via, txn: false }
     }
 }
 

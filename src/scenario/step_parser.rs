@@ -26,17 +26,13 @@ impl StepParser {
     /// Creates a parser for a cluster that starts from `head`.
     #[must_use]
     pub fn new(head: &Head) -> Self {
-        Self {
-            context: Context::new(head),
-        }
+        Self { context: Context::new(head) }
     }
 
     /// Creates a parser that knows no brokers or topics yet.
     #[must_use]
     pub fn for_flavor(flavor: Flavor) -> Self {
-        Self {
-            context: Context::empty(flavor),
-        }
+        Self { context: Context::empty(flavor) }
     }
 
     /// Adds brokers that steps may name. The first one known is the default receiver of requests.
@@ -94,10 +90,7 @@ impl StepParser {
                 if let Some(name) = &request.name
                     && self.context.is_taken(name)
                 {
-                    return Err(root
-                        .key("as")
-                        .problem(source, check::name_taken(name))
-                        .into());
+                    return Err(root.key("as").problem(source, check::name_taken(name)).into());
                 }
                 Ok(Action::Request(Box::new(request)))
             }
@@ -145,9 +138,9 @@ pub fn command_from_json(step: &Json) -> Result<Command, ScenarioError> {
             check::volume_path(step, root)?;
             Ok(command)
         }
-        Content::RollingRestart(_) => Err(root
-            .problem(step, keys::SCENARIO_ROLLING_RESTART.into())
-            .into()),
+        Content::RollingRestart(_) => {
+            Err(root.problem(step, keys::SCENARIO_ROLLING_RESTART.into()).into())
+        }
         Content::OtherFlavor => Err(check::other_flavor_command(step, Flavor::Kaas, root).into()),
         _ => {
             let name = step.get("cluster").map(brief).unwrap_or_default();
@@ -168,16 +161,11 @@ mod tests {
         assert!(setup(r#"{"brokers":["a"]}"#).is_err());
         assert_eq!(
             command(r#"{"cluster":"kill","broker":"kaas-1"}"#),
-            Ok(Command::Kill {
-                broker: "kaas-1".to_owned()
-            })
+            Ok(Command::Kill { broker: "kaas-1".to_owned() })
         );
         assert_eq!(
             command(r#"{"cluster":"putFile","path":"x.json","json":{"a":1}}"#),
-            Ok(Command::PutFile {
-                path: "x.json".to_owned(),
-                text: "{\"a\":1}".to_owned()
-            })
+            Ok(Command::PutFile { path: "x.json".to_owned(), text: "{\"a\":1}".to_owned() })
         );
     }
 
@@ -186,30 +174,19 @@ mod tests {
         let read = |text: &str| command(text).map_err(|error| error.to_string());
         assert_eq!(
             read(r#"{"cluster":"apply","broker":"a0"}"#),
-            Ok(Command::Apply {
-                broker: Some(vec!["a0".to_owned()])
-            })
+            Ok(Command::Apply { broker: Some(vec!["a0".to_owned()]) })
         );
         assert_eq!(
             read(r#"{"cluster":"createTopic","topic":"u"}"#),
-            Ok(Command::CreateTopic {
-                topic: "u".to_owned(),
-                partitions: 1
-            })
+            Ok(Command::CreateTopic { topic: "u".to_owned(), partitions: 1 })
         );
         assert_eq!(
             read(r#"{"cluster":"putFile","path":"x","json":"a"}"#),
-            Ok(Command::PutFile {
-                path: "x".to_owned(),
-                text: "\"a\"".to_owned()
-            })
+            Ok(Command::PutFile { path: "x".to_owned(), text: "\"a\"".to_owned() })
         );
         assert_eq!(
             read(r#"{"cluster":"touch","group":""}"#),
-            Ok(Command::Touch {
-                group: String::new(),
-                broker: None
-            })
+            Ok(Command::Touch { group: String::new(), broker: None })
         );
         assert_eq!(read(r#"{"cluster":"read"}"#), Ok(Command::Read));
         assert_eq!(read(r#"{"cluster":"sweep"}"#), Ok(Command::Sweep));

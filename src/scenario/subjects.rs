@@ -26,28 +26,13 @@ impl Scenario {
                 _ => used.extend(super::value::text_of(&step.source, "group")),
             }
         }
-        let groups: Vec<String> = expected
-            .difference(&used)
-            .map(ToString::to_string)
-            .collect();
+        let groups: Vec<String> = expected.difference(&used).map(ToString::to_string).collect();
         if self.head.flavor == Flavor::Kaas && !groups.is_empty() {
-            let step = ClusterStep::AddGroups {
-                groups: Groups(groups.clone()),
-                inactive: Some(true),
-            };
+            let step =
+                ClusterStep::AddGroups { groups: Groups(groups.clone()), inactive: Some(true) };
             let source = WrittenStep::from(step).at(0);
-            let action = Action::Cluster(Command::AddGroups {
-                groups,
-                inactive: true,
-            });
-            self.steps.insert(
-                0,
-                Step {
-                    at: 0,
-                    action,
-                    source,
-                },
-            );
+            let action = Action::Cluster(Command::AddGroups { groups, inactive: true });
+            self.steps.insert(0, Step { at: 0, action, source });
         }
         self
     }

@@ -15,10 +15,7 @@ impl Scenario {
     /// starts with `touch-`, then that member's LeaveGroup at the same broker and time.
     #[must_use]
     pub fn touch_at(&self, index: usize) -> Option<Touch<'_>> {
-        let (join, leave) = (
-            self.steps.get(index)?,
-            self.steps.get(index.checked_add(1)?)?,
-        );
+        let (join, leave) = (self.steps.get(index)?, self.steps.get(index.checked_add(1)?)?);
         let (Action::Request(joined), Action::Request(left)) = (&join.action, &leave.action) else {
             return None;
         };
@@ -35,10 +32,7 @@ impl Scenario {
         (is_touch
             && text_of(&left.body, "groupId") == Some(group)
             && leaving_member(joined, left)? == touch)
-            .then_some(Touch {
-                broker: &joined.broker,
-                group: pattern::literal(group),
-            })
+            .then_some(Touch { broker: &joined.broker, group: pattern::literal(group) })
     }
 }
 
@@ -46,9 +40,7 @@ impl Scenario {
 pub fn is_touch_step(step: &Json) -> bool {
     let sender = match text_of(step, "request") {
         Some("JoinGroup") => step.get("body"),
-        Some("LeaveGroup") => step
-            .get("body")
-            .and_then(|body| body.get("members")?.element(0)),
+        Some("LeaveGroup") => step.get("body").and_then(|body| body.get("members")?.element(0)),
         _ => None,
     };
     let id = sender.and_then(|sender| text_of(sender, "memberId"));
@@ -58,9 +50,7 @@ pub fn is_touch_step(step: &Json) -> bool {
 /// The group of a step that is the first request of a touch.
 pub fn touched_group(step: &Json) -> Option<&str> {
     let is_join = is_touch_step(step) && text_of(step, "request") == Some("JoinGroup");
-    text_of(step.get("body")?, "groupId")
-        .filter(|_| is_join)
-        .map(pattern::literal)
+    text_of(step.get("body")?, "groupId").filter(|_| is_join).map(pattern::literal)
 }
 
 /// The target of a touch.
@@ -98,10 +88,5 @@ fn leaving_member<'l>(joined: &'l Request, left: &'l Request) -> Option<&'l str>
 
 /// Member ids of touches start with this.
 pub const TOUCH: &str = "touch-";
-const EXPLICIT_REQUEST_FIELDS: &[&str] = &[
-    "response",
-    "pending",
-    "lose",
-    "requestDelayMs",
-    "answerDelayMs",
-];
+const EXPLICIT_REQUEST_FIELDS: &[&str] =
+    &["response", "pending", "lose", "requestDelayMs", "answerDelayMs"];

@@ -70,10 +70,7 @@ pub(crate) fn same(left: &Json, right: &Json) -> bool {
         (Kind::String(left), Kind::String(right)) => left == right,
         (Kind::Array(left), Kind::Array(right)) => {
             left.len() == right.len()
-                && left
-                    .iter()
-                    .zip(right)
-                    .all(|(left, right)| same(left, right))
+                && left.iter().zip(right).all(|(left, right)| same(left, right))
         }
         (Kind::Object(one), Kind::Object(other)) => {
             one.len() == other.len()
@@ -146,11 +143,7 @@ pub fn object<K: Into<String>>(fields: impl IntoIterator<Item = (K, Json)>) -> J
     Json::new(Kind::Object(
         fields
             .into_iter()
-            .map(|(key, value)| Member {
-                key: key.into(),
-                at: Pos::default(),
-                value,
-            })
+            .map(|(key, value)| Member { key: key.into(), at: Pos::default(), value })
             .collect(),
     ))
 }
@@ -176,9 +169,7 @@ pub fn in_version(head: Json, version: Version) -> Json {
 
 /// The object without these members.
 pub fn without(json: &Json, keys: &[&str]) -> Json {
-    let kept = members(json)
-        .iter()
-        .filter(|field| !keys.contains(&field.key.as_str()));
+    let kept = members(json).iter().filter(|field| !keys.contains(&field.key.as_str()));
     Json::new(Kind::Object(kept.cloned().collect()))
 }
 
@@ -230,8 +221,7 @@ pub struct ForJavaScript(pub Json);
 impl serde::Serialize for ForJavaScript {
     fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let raw = serde_json::value::RawValue::from_string(for_javascript(&self.0).to_text());
-        raw.map_err(serde::ser::Error::custom)?
-            .serialize(serializer)
+        raw.map_err(serde::ser::Error::custom)?.serialize(serializer)
     }
 }
 
@@ -249,9 +239,7 @@ pub fn to_serde(json: Json) -> Value {
         Kind::Array(items) => items.into_iter().map(to_serde).collect(),
         Kind::Object(fields) => {
             let fields = fields.into_iter();
-            fields
-                .map(|field| (field.key, to_serde(field.value)))
-                .collect()
+            fields.map(|field| (field.key, to_serde(field.value))).collect()
         }
     }
 }

@@ -79,40 +79,25 @@ impl Comparison {
     #[must_use]
     pub fn offered(flavor: Flavor, design: Rules) -> Vec<(Self, Message)> {
         let system = Message::new(keys::WALKTHROUGH_SYSTEM).with("name", flavor.other().name());
-        let mut offered = vec![(
-            Self {
-                flavor: Some(flavor.other()),
-                ..Self::default()
-            },
-            system,
-        )];
+        let mut offered = vec![(Self { flavor: Some(flavor.other()), ..Self::default() }, system)];
         let protocols = RebalanceProtocol::ALL
             .into_iter()
             .filter(|protocol| flavor == Flavor::Kafka || protocol.assignor().is_some());
         offered.extend(protocols.map(|protocol| {
             (
-                Self {
-                    protocol: Some(<&str>::from(protocol).to_owned()),
-                    ..Self::default()
-                },
+                Self { protocol: Some(<&str>::from(protocol).to_owned()), ..Self::default() },
                 Variation::Protocol(protocol).title(),
             )
         }));
         offered.extend([true, false].map(|is_static| {
             (
-                Self {
-                    is_static: Some(is_static),
-                    ..Self::default()
-                },
+                Self { is_static: Some(is_static), ..Self::default() },
                 Variation::StaticMembers(is_static).title(),
             )
         }));
         if !design.is_kaas() {
             offered.push((
-                Self {
-                    rules: Some([].into()),
-                    ..Self::default()
-                },
+                Self { rules: Some([].into()), ..Self::default() },
                 Variation::RealRules.title(),
             ));
         } else if flavor == Flavor::Kaas {
@@ -147,9 +132,7 @@ pub fn variant_title((rule, variant): Choice) -> Message {
 /// The names of the variants in which a design differs from kaas, if there are any.
 #[must_use]
 pub fn variant_names(design: Rules) -> Option<Message> {
-    let names = design
-        .changes()
-        .map(|(rule, variant)| variant_name(rule, variant));
+    let names = design.changes().map(|(rule, variant)| variant_name(rule, variant));
     names.reduce(|first, second| {
         let both = Message::new(keys::VARIANT_NAMES).with("first", vec![first]);
         both.with("second", vec![second])

@@ -270,10 +270,7 @@ pub struct Answer {
 impl Text {
     /// The same sentence in both languages.
     pub fn translated(text: impl Fn(Locale) -> String) -> Self {
-        Self::Translated {
-            en: text(Locale::English),
-            zh: text(Locale::Chinese),
-        }
+        Self::Translated { en: text(Locale::English), zh: text(Locale::Chinese) }
     }
 
     /// Replaces what a reader of this language sees, and keeps a translation.
@@ -306,10 +303,7 @@ impl Scenario {
     /// Its captioned steps, if it has any.
     #[must_use]
     pub fn walkthrough(&self) -> Vec<Step> {
-        let steps = self
-            .source
-            .as_ref()
-            .and_then(|source| source.get("walkthrough"));
+        let steps = self.source.as_ref().and_then(|source| source.get("walkthrough"));
         // The syntax was checked with the file.
         steps
             .and_then(|steps| serde_json::from_value(to_serde(steps.clone())).ok())

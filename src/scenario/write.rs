@@ -26,12 +26,7 @@ pub fn lines_to_text(head: &Json, steps: impl Iterator<Item = impl Display>) -> 
     let mut out = String::from("{\n");
     for field in value::members(head) {
         // Writing to a string cannot fail.
-        let _ = writeln!(
-            out,
-            " {}: {},",
-            json::quoted(&field.key),
-            OneLine(&field.value)
-        );
+        let _ = writeln!(out, " {}: {},", json::quoted(&field.key), OneLine(&field.value));
     }
     out.push_str(" \"steps\": [\n");
     let mut steps = steps.peekable();
@@ -160,11 +155,7 @@ impl Step {
     /// The same step at another time.
     #[must_use]
     pub fn moved_to(&self, at: Millis) -> Self {
-        Self {
-            at,
-            action: self.action.clone(),
-            source: with_at(at, &self.source),
-        }
+        Self { at, action: self.action.clone(), source: with_at(at, &self.source) }
     }
 }
 
@@ -172,11 +163,7 @@ impl StateQuery {
     /// The number of events of a kind since a time, at all brokers and of all groups.
     #[must_use]
     pub const fn events(kind: EventFilter, from: Millis) -> Self {
-        let what = CountQuery::Events {
-            kind,
-            broker: None,
-            group: None,
-        };
+        let what = CountQuery::Events { kind, broker: None, group: None };
         Self::Count { what, from }
     }
 
@@ -219,21 +206,10 @@ impl StateQuery {
 impl CountQuery {
     fn to_json(&self) -> Json {
         let (first, filters) = match self {
-            Self::Events {
-                kind,
-                broker,
-                group,
-            } => (
-                ("event", string(<&str>::from(kind))),
-                vec![("broker", broker), ("group", group)],
-            ),
-            Self::Requests(RequestFilter {
-                rpc,
-                client,
-                broker,
-                group,
-                error,
-            }) => (
+            Self::Events { kind, broker, group } => {
+                (("event", string(<&str>::from(kind))), vec![("broker", broker), ("group", group)])
+            }
+            Self::Requests(RequestFilter { rpc, client, broker, group, error }) => (
                 ("request", string(rpc)),
                 vec![
                     ("client", client),
@@ -243,9 +219,8 @@ impl CountQuery {
                 ],
             ),
         };
-        let filters = filters
-            .into_iter()
-            .filter_map(|(key, value)| Some((key, string(value.as_ref()?))));
+        let filters =
+            filters.into_iter().filter_map(|(key, value)| Some((key, string(value.as_ref()?))));
         object(std::iter::once(first).chain(filters))
     }
 }

@@ -105,15 +105,9 @@ pub enum ConsumerChange {
 impl Action {
     pub(super) fn new(at: Millis, steps: &[Json], is_edit: bool) -> Arc<Self> {
         let commands = steps.iter().filter(|step| is_command(step));
-        let steps: Vec<_> = commands
-            .map(|step| without(step, &["at", "response", "pending"]))
-            .collect();
-        Arc::new(Self {
-            at,
-            kind: ActionKind::of(&steps),
-            steps,
-            is_edit,
-        })
+        let steps: Vec<_> =
+            commands.map(|step| without(step, &["at", "response", "pending"])).collect();
+        Arc::new(Self { at, kind: ActionKind::of(&steps), steps, is_edit })
     }
 
     /// Whether it is a real client's request, which is an effect of other actions.
@@ -124,18 +118,13 @@ impl Action {
     }
 
     pub(super) fn starts_committing_consumers(&self) -> bool {
-        self.steps
-            .iter()
-            .any(|step| number_of(step, "autoCommitIntervalMs") > 0)
+        self.steps.iter().any(|step| number_of(step, "autoCommitIntervalMs") > 0)
     }
 
     /// Whether it only populates the initial cluster.
     #[must_use]
     pub const fn is_setup(&self) -> bool {
-        let adds = matches!(
-            self.kind,
-            ActionKind::AddGroups(_) | ActionKind::AddConsumers { .. }
-        );
+        let adds = matches!(self.kind, ActionKind::AddGroups(_) | ActionKind::AddConsumers { .. });
         adds && self.at == 0 && !self.is_edit
     }
 }
@@ -154,9 +143,9 @@ impl ActionKind {
         }
         let field = |key| text_of(source, key).map(Arc::from);
         let known = match first {
-            _ if is_touch_step(source) => Some(Self::AddGroups(
-                sources.iter().filter_map(touched_group).count(),
-            )),
+            _ if is_touch_step(source) => {
+                Some(Self::AddGroups(sources.iter().filter_map(touched_group).count()))
+            }
             Some(WrittenStep::Client(first)) => Some(Self::of_clients(first, &steps)),
             Some(WrittenStep::Cluster(first)) => Self::of_cluster(first, &steps),
             // A stored step can be invalid. Its label still names it.
@@ -262,10 +251,7 @@ impl ActionKind {
     /// Whether time passes afterwards until the cluster has settled. After a hand-written request,
     /// the sender's session would expire meanwhile.
     pub(super) const fn settles(&self) -> bool {
-        !matches!(
-            self,
-            Self::Request { .. } | Self::Wait | Self::SetManual(true)
-        )
+        !matches!(self, Self::Request { .. } | Self::Wait | Self::SetManual(true))
     }
 
     /// Whether it changes the number of brokers.
@@ -277,10 +263,7 @@ impl ActionKind {
     #[must_use]
     pub const fn changes_brokers(&self) -> bool {
         self.scales()
-            || matches!(
-                self,
-                Self::Kill(_) | Self::Stop(_) | Self::Start(_) | Self::Drain(_)
-            )
+            || matches!(self, Self::Kill(_) | Self::Stop(_) | Self::Start(_) | Self::Drain(_))
     }
 
     /// Whether it is meant to change coordinators.
@@ -300,9 +283,7 @@ impl ActionKind {
 
 /// Whether the step does something, unlike an expectation.
 pub fn is_command(step: &Json) -> bool {
-    ["cluster", "client", "request"]
-        .iter()
-        .any(|kind| step.get(kind).is_some())
+    ["cluster", "client", "request"].iter().any(|kind| step.get(kind).is_some())
 }
 
 pub(super) fn is_start(step: &Json) -> bool {
@@ -310,10 +291,7 @@ pub(super) fn is_start(step: &Json) -> bool {
 }
 
 pub(super) fn is_mode_switch(step: &Json) -> bool {
-    matches!(
-        ClusterCommand::of(step),
-        Some(ClusterCommand::Clock | ClusterCommand::Elections)
-    )
+    matches!(ClusterCommand::of(step), Some(ClusterCommand::Clock | ClusterCommand::Elections))
 }
 
 /// Whether the last of the steps with this command, `clock` or `elections`, sets the mode `auto`.
@@ -338,9 +316,6 @@ mod tests {
         assert_eq!(ActionKind::of(&[request]), ActionKind::Request { api });
         let client = json!({"client": "stpo", "id": "c1"}).into();
         let (command, subject) = ("stpo".into(), None);
-        assert_eq!(
-            ActionKind::of(&[client]),
-            ActionKind::Other { command, subject }
-        );
+        assert_eq!(ActionKind::of(&[client]), ActionKind::Other { command, subject });
     }
 }

@@ -78,16 +78,10 @@ impl Session {
         let (text, is_accepted) = if raise_version {
             (cluster.raised(file?).to_text(), true)
         } else {
-            (
-                text.to_owned(),
-                file.is_ok_and(|file| cluster.rejection_of(&file).is_none()),
-            )
+            (text.to_owned(), file.is_ok_and(|file| cluster.rejection_of(&file).is_none()))
         };
-        let mut steps = vec![ClusterStep::PutFile {
-            path: ASSIGNMENT.into(),
-            json: None,
-            text: Some(text),
-        }];
+        let mut steps =
+            vec![ClusterStep::PutFile { path: ASSIGNMENT.into(), json: None, text: Some(text) }];
         // A controller that reused the written version would make brokers miss its next failover.
         steps.extend(is_accepted.then_some(ClusterStep::ReloadController));
         Ok(steps)
@@ -102,17 +96,13 @@ fn unknown_brokers(scene: &Scene, file: &Assignment, text: &str) -> Vec<UnknownB
     for (index, entry) in entries.filter(|(_, entry)| scene.broker(&entry.broker).is_none()) {
         let first = || UnknownBroker {
             group: entry.group_id.clone(),
-            at: locations
-                .get(index)
-                .map(|pin| pin.broker)
-                .unwrap_or_default(),
+            at: locations.get(index).map(|pin| pin.broker).unwrap_or_default(),
             others: 0,
             broker: entry.broker.clone(),
             likely: likely(&entry.broker, known()).map(Arc::from),
         };
         let seen = unknown.entry(&entry.broker);
-        seen.and_modify(|own: &mut UnknownBroker| own.others += 1)
-            .or_insert_with(first);
+        seen.and_modify(|own: &mut UnknownBroker| own.others += 1).or_insert_with(first);
     }
     let mut unknown = Vec::from_iter(unknown.into_values());
     unknown.sort_by_key(|own| own.at);
@@ -127,10 +117,7 @@ fn unknown_groups(scene: &Scene, file: &Assignment) -> Vec<(Arc<str>, Option<Arc
         .map(|(index, id)| {
             (
                 id.clone(),
-                (index < SUGGESTIONS_MAX)
-                    .then(|| likely(id, known()))
-                    .flatten()
-                    .map(Arc::from),
+                (index < SUGGESTIONS_MAX).then(|| likely(id, known())).flatten().map(Arc::from),
             )
         })
         .collect()

@@ -23,14 +23,9 @@ impl Census {
     /// `events` are those between `before` and `now`.
     pub(super) fn new(before: &Simulation, now: &Simulation, events: &[Event]) -> Self {
         let statuses = status::consumers(now);
-        let effects = statuses
-            .iter()
-            .map(|(group, statuses)| (group.clone(), effect(statuses, before, now)));
-        Self {
-            effects: effects.collect(),
-            statuses,
-            removed: removed_members(events),
-        }
+        let effects =
+            statuses.iter().map(|(group, statuses)| (group.clone(), effect(statuses, before, now)));
+        Self { effects: effects.collect(), statuses, removed: removed_members(events) }
     }
 
     /// The census after further events that leave the coordinators as they are. `None` if one of
@@ -41,26 +36,17 @@ impl Census {
         now: &Simulation,
         events: &[Event],
     ) -> Option<Self> {
-        if events
-            .iter()
-            .any(|event| event.what == EventKind::ClientStarted)
-        {
+        if events.iter().any(|event| event.what == EventKind::ClientStarted) {
             return None;
         }
         let mut next = self.clone();
         next.removed += removed_members(events);
-        let groups: BTreeSet<_> = events
-            .iter()
-            .filter_map(|event| event.group.as_ref())
-            .collect();
+        let groups: BTreeSet<_> = events.iter().filter_map(|event| event.group.as_ref()).collect();
         for group in groups {
             if let Some(statuses) = next.statuses.get_mut(group) {
-                let consumers = statuses
-                    .iter()
-                    .filter_map(|status| now.clients().get(&status.id));
+                let consumers = statuses.iter().filter_map(|status| now.clients().get(&status.id));
                 *statuses = status::of_group(now.system(), group, consumers);
-                next.effects
-                    .insert(group.clone(), effect(statuses, before, now));
+                next.effects.insert(group.clone(), effect(statuses, before, now));
             }
         }
         Some(next)
@@ -75,23 +61,14 @@ impl Census {
         stopped: &Stopped,
     ) {
         // Real clients leave when they choose to, so only a timeout counts as an effect.
-        let timed = events
-            .iter()
-            .filter(|event| matches!(event.because, Cause::Timer { .. }));
+        let timed = events.iter().filter(|event| matches!(event.because, Cause::Timer { .. }));
         self.removed = removed_members(timed);
         for group in now.cluster().all_groups() {
-            let simulated = self
-                .statuses
-                .get(&group)
-                .map(Vec::as_slice)
-                .unwrap_or_default();
+            let simulated = self.statuses.get(&group).map(Vec::as_slice).unwrap_or_default();
             if let Some((statuses, counts)) =
                 real_members::of_group(before, now, &group, simulated, stopped)
             {
-                self.statuses
-                    .entry(group.clone())
-                    .or_default()
-                    .extend(statuses);
+                self.statuses.entry(group.clone()).or_default().extend(statuses);
                 let effect = self.effects.entry(group).or_default();
                 effect.rejoining += counts.rejoining;
                 effect.rejoined += counts.rejoined;
@@ -113,12 +90,8 @@ impl Census {
 
 fn effect(statuses: &[ConsumerStatus], before: &Simulation, now: &Simulation) -> ConsumerCounts {
     let mut counts = ConsumerCounts::default();
-    let membership = |consumer: &Consumer| {
-        (
-            consumer.member_id().clone(),
-            consumer.assignments_received(),
-        )
-    };
+    let membership =
+        |consumer: &Consumer| (consumer.member_id().clone(), consumer.assignments_received());
     let states =
         |status: &ConsumerStatus| [before, now].map(|state| state.clients().get(&status.id));
     let has_ended = |consumer: &Consumer| matches!(consumer.state(), State::Dead | State::Fenced);
@@ -145,8 +118,5 @@ fn effect(statuses: &[ConsumerStatus], before: &Simulation, now: &Simulation) ->
 }
 
 fn removed_members<'e>(events: impl IntoIterator<Item = &'e Event>) -> usize {
-    events
-        .into_iter()
-        .filter(|event| matches!(event.what, EventKind::MemberRemoved { .. }))
-        .count()
+    events.into_iter().filter(|event| matches!(event.what, EventKind::MemberRemoved { .. })).count()
 }

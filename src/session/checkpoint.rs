@@ -21,17 +21,13 @@ pub struct Checkpoint {
 impl Checkpoint {
     pub fn to_text(&self) -> Option<String> {
         let (plain, mut packed) = (borsh::to_vec(self).ok()?, Vec::new());
-        DeflateEncoder::new(plain.as_slice(), Compression::fast())
-            .read_to_end(&mut packed)
-            .ok()?;
+        DeflateEncoder::new(plain.as_slice(), Compression::fast()).read_to_end(&mut packed).ok()?;
         Some(BASE64_STANDARD.encode(packed))
     }
 
     pub(super) fn parse(text: &str) -> Option<Self> {
         let (packed, mut plain) = (BASE64_STANDARD.decode(text).ok()?, Vec::new());
-        DeflateDecoder::new(packed.as_slice())
-            .read_to_end(&mut plain)
-            .ok()?;
+        DeflateDecoder::new(packed.as_slice()).read_to_end(&mut plain).ok()?;
         borsh::from_slice(&plain).ok()
     }
 }

@@ -37,14 +37,10 @@ impl Session {
         within("consumers", total, CLIENTS_MAX)?;
         let mut steps = Vec::new();
         for &group in groups {
-            let mut template = settings
-                .cloned()
-                .unwrap_or_else(|| self.settings_of(group, total));
+            let mut template = settings.cloned().unwrap_or_else(|| self.settings_of(group, total));
             template.group = group.clone();
             template.group_protocol = protocol.unwrap_or(template.group_protocol);
-            let percent = self
-                .template_consumer(group)
-                .map_or(0, Consumer::poll_variation_percent);
+            let percent = self.template_consumer(group).map_or(0, Consumer::poll_variation_percent);
             let prefix = id_prefix(group);
             let numbers = (1..).filter(|number| taken.insert(numbered(&prefix, *number)));
             for number in numbers.take(usize_of(count)) {
@@ -71,18 +67,12 @@ impl Session {
             transactional_id: None,
             ..self.settings_of(group, total)
         };
-        Edit::AddConsumers {
-            group: group.clone(),
-            count: 1,
-            settings: Some(Box::new(settings)),
-        }
+        Edit::AddConsumers { group: group.clone(), count: 1, settings: Some(Box::new(settings)) }
     }
 
     fn settings_of(&self, group: &Arc<str>, total: u64) -> Settings {
-        self.template_consumer(group).map_or_else(
-            || self.new_settings(group, total),
-            |consumer| consumer.settings().clone(),
-        )
+        self.template_consumer(group)
+            .map_or_else(|| self.new_settings(group, total), |consumer| consumer.settings().clone())
     }
 
     /// The consumer whose settings a new one of the group gets.
@@ -105,9 +95,8 @@ impl Session {
         settings: Option<&Settings>,
     ) -> Result<Vec<WrittenStep>, ModelError> {
         let consumer = self.primary().simulation().clients().get(id);
-        let consumer = consumer.ok_or_else(|| ModelError::UnknownClient {
-            client: id.to_owned(),
-        })?;
+        let consumer =
+            consumer.ok_or_else(|| ModelError::UnknownClient { client: id.to_owned() })?;
         let close = (!self.stopped_consumers().contains(id)).then(|| close_step(id));
         let start = Start::new(id, settings.unwrap_or(consumer.settings()));
         let start = start.varying(consumer.poll_variation_percent()).into();
@@ -116,9 +105,7 @@ impl Session {
 
     pub(super) fn close_consumers(&self, groups: &BTreeSet<&Arc<str>>) -> Vec<WrittenStep> {
         let stopped = self.stopped_consumers();
-        let consumers = groups
-            .iter()
-            .flat_map(|group| self.primary().consumers(group));
+        let consumers = groups.iter().flat_map(|group| self.primary().consumers(group));
         let running = consumers.filter(|status| !stopped.contains(&*status.id));
         running.map(|status| close_step(&status.id)).collect()
     }

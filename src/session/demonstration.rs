@@ -20,25 +20,14 @@ impl Session {
     /// The variant is unknown.
     pub fn demonstration(rule: &str, variant: &str) -> Result<Self, SessionError> {
         let broker = || "kaas-1".into();
-        let pin = |to: &str| Edit::Pin {
-            groups: vec!["billing".into()],
-            broker: Some(to.into()),
-        };
-        let new_topic = Edit::CreateTopic {
-            topic: "invoices".into(),
-            partitions: 1,
-        };
+        let pin = |to: &str| Edit::Pin { groups: vec!["billing".into()], broker: Some(to.into()) };
+        let new_topic = Edit::CreateTopic { topic: "invoices".into(), partitions: 1 };
         let mut head = healthy_brokers("kaas", 3, Version::LATEST)?.source;
         let edits = match DesignRule::of(rule) {
             Some(DesignRule::FirstEntry) => vec![new_topic],
             Some(DesignRule::RetireEntry) => {
                 let quiet = json!({"cluster": "quiet", "broker": "kaas-2", "groups": ["billing"]});
-                vec![
-                    pin("kaas-2"),
-                    Edit::Steps(vec![quiet.into()]),
-                    Edit::Wait(2_000),
-                    new_topic,
-                ]
+                vec![pin("kaas-2"), Edit::Steps(vec![quiet.into()]), Edit::Wait(2_000), new_topic]
             }
             Some(DesignRule::Sweep) => vec![Edit::Kill(broker()), Edit::Start(broker())],
             Some(DesignRule::OwnershipCheck) => vec![pin("kaas-1")],
@@ -54,9 +43,7 @@ impl Session {
         };
         let head = with(head, "rules", json!({rule: variant}).into());
         let start = Self::example_on(Origin::new(head, Files::new())?)?;
-        edits
-            .iter()
-            .try_fold(start, |session, edit| session.edit(edit)?.finish())
+        edits.iter().try_fold(start, |session, edit| session.edit(edit)?.finish())
     }
 
     /// What a comparison of consumers needs in order to show a difference. Returns an edit if
@@ -69,15 +56,11 @@ impl Session {
         group: &str,
         variation: Variation,
     ) -> (Option<Edit>, Option<u32>) {
-        let is_untouched = self
-            .listed_actions(0..self.actions().len())
-            .next()
-            .is_none();
+        let is_untouched = self.listed_actions(0..self.actions().len()).next().is_none();
         let is_free =
             matches!(variation, Variation::Protocol(_)) && *self.takeover_ms(group).end() == 0;
         (
-            self.revealing_edit(group, variation)
-                .filter(|_| is_untouched),
+            self.revealing_edit(group, variation).filter(|_| is_untouched),
             is_free.then_some(ASSUMED_TAKEOVER_MS),
         )
     }
@@ -87,11 +70,9 @@ impl Session {
     pub fn revealing_edit(&self, group: &str, variation: Variation) -> Option<Edit> {
         match variation {
             Variation::RealRules => None,
-            Variation::Protocol(_) => Some(Edit::AddConsumers {
-                group: group.into(),
-                count: 1,
-                settings: None,
-            }),
+            Variation::Protocol(_) => {
+                Some(Edit::AddConsumers { group: group.into(), count: 1, settings: None })
+            }
             Variation::StaticMembers(_) => Some(Edit::RestartConsumer {
                 id: self.primary().consumers(group).first()?.id.clone(),
                 settings: None,

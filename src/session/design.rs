@@ -95,10 +95,7 @@ impl TimedDesign {
     /// The variant of a rule, or the milliseconds of a timer.
     #[must_use]
     pub fn get(self, id: &str) -> Option<String> {
-        let interval = TIMERS
-            .iter()
-            .zip(self.intervals)
-            .find(|(own, _)| **own == id);
+        let interval = TIMERS.iter().zip(self.intervals).find(|(own, _)| **own == id);
         let variant = self.design.get(id).map(str::to_owned);
         variant.or(interval.map(|(_, ms)| ms.to_string()))
     }
@@ -148,14 +145,10 @@ impl TimedDesign {
     #[must_use]
     pub fn unchanged_remark(self, before: Self, rule: &str) -> Option<Message> {
         let own = Self::default().get(rule)?;
-        let is_unchanged = [self, before]
-            .iter()
-            .all(|design| design.get(rule).as_ref() == Some(&own));
-        is_unchanged.then(|| {
-            Message::new(keys::DESIGN_UNCHANGED)
-                .with("rule", rule)
-                .with("value", own)
-        })
+        let is_unchanged =
+            [self, before].iter().all(|design| design.get(rule).as_ref() == Some(&own));
+        is_unchanged
+            .then(|| Message::new(keys::DESIGN_UNCHANGED).with("rule", rule).with("value", own))
     }
 
     /// The interval of the controller's liveness check.
@@ -171,10 +164,9 @@ impl TimedDesign {
 
     /// How much longer than in kaas a change of brokers can take to reach all brokers: a status report, a liveness check and a file poll.
     pub(crate) fn slower_by_ms(self) -> Millis {
-        let reaction = |Self {
-                            intervals: [status, alive_check, file_poll, _],
-                            ..
-                        }| status + alive_check + file_poll;
+        let reaction = |Self { intervals: [status, alive_check, file_poll, _], .. }| {
+            status + alive_check + file_poll
+        };
         reaction(self).saturating_sub(reaction(Self::default()))
     }
 
@@ -186,12 +178,7 @@ impl TimedDesign {
 
     fn changes_from(self, other: Self) -> Vec<DesignChange> {
         let differing = Self::ids().filter(|rule| self.get(rule) != other.get(rule));
-        let change = |rule| {
-            Some(DesignChange {
-                rule,
-                value: self.get(rule)?,
-            })
-        };
+        let change = |rule| Some(DesignChange { rule, value: self.get(rule)? });
         differing.filter_map(change).collect()
     }
 }
@@ -213,8 +200,7 @@ impl Session {
     /// The release of kaas, unless only Apache Kafka is simulated.
     #[must_use]
     pub fn release(&self) -> Option<Version> {
-        self.run(orrery_scenario::Flavor::Kaas)
-            .map(|_| self.design().version)
+        self.run(orrery_scenario::Flavor::Kaas).map(|_| self.design().version)
     }
 
     /// kaas' rules, including the proposed ones.
@@ -242,12 +228,7 @@ impl Session {
     /// # Errors
     /// As [`Self::redesign`].
     pub fn under(&self, design: TimedDesign) -> Result<Job, SessionError> {
-        self.replay(
-            self.changes_to(design),
-            self.end(),
-            Systems::Kaas,
-            &self.as_branch(),
-        )
+        self.replay(self.changes_to(design), self.end(), Systems::Kaas, &self.as_branch())
     }
 
     pub(crate) fn changes_to(&self, design: TimedDesign) -> Vec<Change> {
@@ -256,10 +237,8 @@ impl Session {
             value: design.design.version.as_str().to_owned(),
         });
         let changes = (version.into_iter()).chain(design.changes_from(self.timed_design()));
-        let change = |DesignChange { rule, value }| Change::Rule {
-            rule: rule.to_owned(),
-            variant: value,
-        };
+        let change =
+            |DesignChange { rule, value }| Change::Rule { rule: rule.to_owned(), variant: value };
         changes.map(change).collect()
     }
 

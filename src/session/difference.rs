@@ -57,41 +57,31 @@ impl Session {
     /// How the two systems first differ after the action at the position, if both are simulated.
     #[must_use]
     pub fn first_difference(&self) -> Option<Difference> {
-        self.difference
-            .get_or_init(|| self.find_difference())
-            .clone()
+        self.difference.get_or_init(|| self.find_difference()).clone()
     }
 
     fn find_difference(&self) -> Option<Difference> {
         let Runs::Both([kaas, kafka]) = &self.runs else {
             return None;
         };
-        let kind = &self
-            .started()
-            .next_back()
-            .filter(|action| !action.is_setup())?
-            .kind;
+        let kind = &self.started().next_back().filter(|action| !action.is_setup())?.kind;
         let first = self.timeline.baseline(self.actions_started());
         let start = self.actions().get(first)?.at;
         let [kaas_from, kafka_from] = self.timeline.frames_before(first);
         let [kaas_to, kafka_to] = self.timeline.frames_before(self.actions_started());
         let kaas = milestones(kaas, kind, kaas_from, kaas_to);
         let kafka = milestones(kafka, kind, kafka_from, kafka_to);
-        let differences = kaas
-            .iter()
-            .chain(&kafka)
-            .map(|(milestone, event)| Difference {
-                milestone: *milestone,
-                at: event.at,
-                group: event.group.clone(),
-                kaas: kaas.get(milestone).map(|event| event.at - start),
-                kafka: kafka.get(milestone).map(|event| event.at - start),
-                next: None,
-            });
+        let differences = kaas.iter().chain(&kafka).map(|(milestone, event)| Difference {
+            milestone: *milestone,
+            at: event.at,
+            group: event.group.clone(),
+            kaas: kaas.get(milestone).map(|event| event.at - start),
+            kafka: kafka.get(milestone).map(|event| event.at - start),
+            next: None,
+        });
         let gap = |found: &Difference| Some(found.kaas?.abs_diff(found.kafka?));
-        let mut differences: Vec<_> = differences
-            .filter(|found| gap(found).is_none_or(|gap| gap >= TOLERANCE_MS))
-            .collect();
+        let mut differences: Vec<_> =
+            differences.filter(|found| gap(found).is_none_or(|gap| gap >= TOLERANCE_MS)).collect();
         differences.sort_by_key(|found| (found.at, found.milestone));
         let mut differences = differences.into_iter();
         let mut earliest = differences.next()?;
@@ -111,25 +101,13 @@ fn milestones<'r>(
 ) -> BTreeMap<Milestone, &'r Event> {
     let end = run.playback.state_at(to);
     let (before, after) = (run.before().cluster(), end.cluster());
-    let has_moves = known_groups(end.system(), run.events_between(0, to))
-        .iter()
-        .any(|group| {
-            after
-                .coordinator(group)
-                .is_some_and(|broker| Some(broker) != before.coordinator(group))
-        });
-    let has_recovered = !status::consumers(&end)
-        .values()
-        .flatten()
-        .any(ConsumerStatus::is_rejoining);
+    let has_moves = known_groups(end.system(), run.events_between(0, to)).iter().any(|group| {
+        after.coordinator(group).is_some_and(|broker| Some(broker) != before.coordinator(group))
+    });
+    let has_recovered =
+        !status::consumers(&end).values().flatten().any(ConsumerStatus::is_rejoining);
     let is_fatal = |event: &Event| {
-        matches!(
-            event.what,
-            EventKind::ClientStateChanged {
-                to: MemberState::Fatal,
-                ..
-            }
-        )
+        matches!(event.what, EventKind::ClientStateChanged { to: MemberState::Fatal, .. })
     };
     let has_recovered = has_recovered && !run.events_between(from, to).iter().any(is_fatal);
     let is_request = matches!(action, ActionKind::Request { .. });
@@ -142,10 +120,7 @@ fn milestones<'r>(
             EventKind::OffsetsLeaderChanged { to: Some(_), .. } if has_moves => {
                 Milestone::GroupsMoved
             }
-            EventKind::StateChanged {
-                to: GroupState::PreparingRebalance,
-                ..
-            }
+            EventKind::StateChanged { to: GroupState::PreparingRebalance, .. }
             | EventKind::GroupEpochBumped { .. } => Milestone::Rebalance,
             EventKind::Answered {
                 api: Some(ApiKey::ConsumerGroupHeartbeat),
@@ -171,12 +146,7 @@ fn milestones<'r>(
 
 /// Whether a broker only loads the version that was already in force, as it does when it starts.
 fn is_initial_load(event: &Event, run: &Run) -> bool {
-    let loaded = run
-        .before()
-        .system()
-        .kaas()
-        .ok()
-        .and_then(|cluster| cluster.in_force());
+    let loaded = run.before().system().kaas().ok().and_then(|cluster| cluster.in_force());
     let loaded = loaded.map(|view| view.assignment().assignment_version);
     matches!(event.what, EventKind::AssignmentApplied { version, .. } if Some(version) == loaded)
 }

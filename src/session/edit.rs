@@ -47,10 +47,7 @@ pub enum Edit {
     /// Gives kaas' controller lease to a broker.
     MoveController(Arc<str>),
     /// Adds the groups that do not exist in this form yet.
-    AddGroups {
-        groups: Vec<Arc<str>>,
-        kind: NewGroups,
-    },
+    AddGroups { groups: Vec<Arc<str>>, kind: NewGroups },
     /// Closes the groups' consumers and deletes the groups with their offsets and pins.
     RemoveGroups(Vec<Arc<str>>),
     /// Creates a topic.
@@ -60,30 +57,17 @@ pub enum Edit {
     /// Deletes a topic.
     DeleteTopic(Arc<str>),
     /// Starts consumers, by default with the settings of the group's first consumer.
-    AddConsumers {
-        group: Arc<str>,
-        count: u32,
-        settings: Option<Box<client::Settings>>,
-    },
+    AddConsumers { group: Arc<str>, count: u32, settings: Option<Box<client::Settings>> },
     /// Controls a consumer.
-    Consumer {
-        id: Arc<str>,
-        command: Box<client::Command>,
-    },
+    Consumer { id: Arc<str>, command: Box<client::Command> },
     /// Closes a consumer if it is running, and starts it with the same or with new settings.
-    RestartConsumer {
-        id: Arc<str>,
-        settings: Option<Box<client::Settings>>,
-    },
+    RestartConsumer { id: Arc<str>, settings: Option<Box<client::Settings>> },
     /// Starts a network fault.
     NetworkFault(client::Fault),
     /// Ends network faults.
     Heal(client::TrafficFilter),
     /// Pins groups to a broker in `assignment.json`, or unpins them.
-    Pin {
-        groups: Vec<Arc<str>>,
-        broker: Option<Arc<str>>,
-    },
+    Pin { groups: Vec<Arc<str>>, broker: Option<Arc<str>> },
     /// Overwrites `assignment.json`, as typed or with a version that brokers accept.
     WriteAssignment { text: String, raise_version: bool },
     /// Sets whether kaas recomputes, reads and sweeps only on command.
@@ -153,20 +137,14 @@ impl Session {
         let settles_again = matches!(change, Change::Rule { .. })
             && current.is_at_end()
             && script.actions.last().is_some_and(|action| action.is_edit);
-        let destination = match (
-            &change,
-            actions.last().and_then(|action| script.index_of(action)),
-        ) {
-            _ if matches!(edit, Edit::Wait(_)) => Destination::Latest {
-                actions: usize::MAX,
-                at: until,
-            },
+        let destination = match (&change, actions.last().and_then(|action| script.index_of(action)))
+        {
+            _ if matches!(edit, Edit::Wait(_)) => {
+                Destination::Latest { actions: usize::MAX, at: until }
+            }
             (Change::Insert { .. }, Some(index)) => {
                 match last.filter(|action| !action.kind.settles()) {
-                    Some(action) => Destination::Latest {
-                        actions: index + 1,
-                        at: action.at,
-                    },
+                    Some(action) => Destination::Latest { actions: index + 1, at: action.at },
                     None => Destination::Play(index),
                 }
             }
@@ -175,10 +153,7 @@ impl Session {
         };
         let settles = (settles_again
             || !matches!(change, Change::Rule { .. } | Change::Workload(_)))
-            && script
-                .actions
-                .last()
-                .is_some_and(|action| action.kind.settles());
+            && script.actions.last().is_some_and(|action| action.kind.settles());
         let job = Job::new(history, self.systems(), Some(self), destination)?;
         current.validate(&change, actions, job.preview())?;
         Ok(job.settling(settles))
@@ -252,12 +227,7 @@ impl Session {
         let (scenario, cluster) = (run.playback.scenario(), run.simulation().cluster());
         let mut parser = StepParser::new(&scenario.head);
         parser.add_brokers(cluster.all_brokers());
-        parser.set_topics(
-            cluster
-                .partition_counts()
-                .iter()
-                .map(|(name, count)| (name, *count)),
-        );
+        parser.set_topics(cluster.partition_counts().iter().map(|(name, count)| (name, *count)));
         let frames = run.playback.frames().iter().take(usize_of(run.position()));
         for step in frames.filter_map(|frame| scenario.steps.get(usize_of(frame.step?))) {
             if let scenario::Action::Request(request) = &step.action {
@@ -274,10 +244,7 @@ impl Session {
     pub fn without_later_actions(&self) -> Result<Job, SessionError> {
         let mut history = EditHistory::clone(&self.history);
         let later = self.actions_started()..self.actions().len();
-        let remove = |index| Change::Replace {
-            index,
-            actions: Vec::new(),
-        };
+        let remove = |index| Change::Replace { index, actions: Vec::new() };
         history.push(later.rev().map(remove), self.end());
         Job::new(history, self.systems(), Some(self), self.here())
     }
@@ -288,10 +255,7 @@ impl Session {
             action.ok_or_else(|| Message::new(keys::SESSION_NO_ACTION))
         };
         let replace = |index, actions| Change::Replace { index, actions };
-        let insert = |actions| Change::Insert {
-            index: self.actions_started(),
-            actions,
-        };
+        let insert = |actions| Change::Insert { index: self.actions_started(), actions };
         Ok(match edit {
             Edit::SetRule { rule, variant } => {
                 self.timed_design().set(rule, variant)?;
@@ -300,21 +264,16 @@ impl Session {
             }
             Edit::SetWorkload(workload) => Change::Workload(*workload),
             Edit::RemoveAction(index) => existing(*index).map(|_| replace(*index, Vec::new()))?,
-            Edit::MoveAction { index, at } => replace(
-                *index,
-                vec![Action::new(*at, &existing(*index)?.steps, true)],
-            ),
+            Edit::MoveAction { index, at } => {
+                replace(*index, vec![Action::new(*at, &existing(*index)?.steps, true)])
+            }
             Edit::ReplaceAction { index, steps } => {
                 replace(*index, self.typed_actions(existing(*index)?.at, steps)?)
             }
             Edit::Steps(steps) => insert(self.typed_actions(self.edit_time(), steps)?),
             Edit::RollingRestart => insert(self.restart_actions()?),
             Edit::Wait(_) => insert(vec![Action::new(self.now(), &[], true)]),
-            _ => insert(vec![Action::new(
-                self.edit_time(),
-                &self.expand(edit)?,
-                true,
-            )]),
+            _ => insert(vec![Action::new(self.edit_time(), &self.expand(edit)?, true)]),
         })
     }
 
@@ -334,9 +293,7 @@ impl Session {
         let simultaneous =
             steps.chunk_by(|one, next| next.get("at").is_none() || time_of(one) == time_of(next));
         let at = |steps: &[Json]| start.saturating_add(steps.first().map_or(0, time_of));
-        Ok(simultaneous
-            .map(|steps| Action::new(at(steps), steps, true))
-            .collect())
+        Ok(simultaneous.map(|steps| Action::new(at(steps), steps, true)).collect())
     }
 
     /// The virtual time of an edit made at the position. At the end of the session, the edit is
@@ -350,9 +307,7 @@ impl Session {
         };
         let mut starts = self.actions().iter().rev().filter(|_| follows);
         let start = starts.find(|action| action.starts_committing_consumers());
-        self.now()
-            .max(earliest)
-            .max(start.map_or(0, |start| start.at + REST_MS))
+        self.now().max(earliest).max(start.map_or(0, |start| start.at + REST_MS))
     }
 
     /// The least virtual time that an edit takes.
@@ -360,10 +315,11 @@ impl Session {
         use NewGroups::{ConsumerProtocol, Consumers};
         match edit {
             Edit::Wait(ms) => *ms,
-            Edit::AddGroups {
-                kind: Consumers(_) | ConsumerProtocol(_),
-                ..
-            } if !self.is_manual() => REBALANCE_MS,
+            Edit::AddGroups { kind: Consumers(_) | ConsumerProtocol(_), .. }
+                if !self.is_manual() =>
+            {
+                REBALANCE_MS
+            }
             _ => 0,
         }
     }
@@ -375,10 +331,8 @@ impl Session {
         actions: &[Arc<Action>],
         edited: &Self,
     ) -> Result<(), SessionError> {
-        let indexes: Vec<_> = actions
-            .iter()
-            .filter_map(|action| edited.script.index_of(action))
-            .collect();
+        let indexes: Vec<_> =
+            actions.iter().filter_map(|action| edited.script.index_of(action)).collect();
         let mut result = Ok(());
         for (run, next) in self.runs().iter().zip(edited.runs()) {
             let state = matches!(change, Change::Insert { .. }).then(|| &**run.simulation());
@@ -404,9 +358,7 @@ fn try_actions(
     let Some(mut simulation) = state.cloned() else {
         return Ok(());
     };
-    let steps = actions
-        .iter()
-        .flat_map(|action| run.projection.steps_of(*action));
+    let steps = actions.iter().flat_map(|action| run.projection.steps_of(*action));
     for step in steps.filter_map(|index| run.playback.scenario().steps.get(index)) {
         simulation.advance_to(step.at)?;
         step.apply(&mut simulation, None)?;

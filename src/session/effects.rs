@@ -115,10 +115,8 @@ fn revoked_partitions(run: &Run) -> Option<usize> {
 fn rehashed_over(run: &Run) -> Option<usize> {
     let events = || run.recent_events().iter().map(|event| &event.what);
     let recompute = events().position(|what| matches!(what, EventKind::Recomputed { .. }))?;
-    let added = events()
-        .take(recompute)
-        .filter(|what| **what == EventKind::BrokerRegistered)
-        .count();
+    let added =
+        events().take(recompute).filter(|what| **what == EventKind::BrokerRegistered).count();
     (added > 0 && run.scene().moved > 0).then(|| run.before().cluster().all_brokers().len() + added)
 }
 
@@ -168,9 +166,7 @@ pub(super) fn early_commits(events: &[Event], start: Millis) -> BTreeSet<Arc<str
             EventKind::MemberAdded { .. } => _ = joined.insert(&event.group, process()),
             EventKind::FileWritten { .. }
                 if event.at >= start
-                    && joined
-                        .get(&event.group)
-                        .is_some_and(|own| *own != process()) =>
+                    && joined.get(&event.group).is_some_and(|own| *own != process()) =>
             {
                 groups.extend(event.group.clone())
             }

@@ -20,19 +20,14 @@ use super::action::is_automatic;
 use super::{Edit, NewGroups, Session, SessionError};
 use crate::keys;
 
-const MANUAL_CLOCK: ClusterStep = ClusterStep::Clock {
-    mode: Clock::Manual,
-};
+const MANUAL_CLOCK: ClusterStep = ClusterStep::Clock { mode: Clock::Manual };
 
 impl Edit {
     /// Cuts a broker off from the controller, or connects it again.
     #[must_use]
     pub fn set_isolated(broker: &str, is_isolated: bool) -> Self {
         let step = if is_isolated {
-            ClusterStep::Isolate {
-                broker: broker.into(),
-                volume: None,
-            }
+            ClusterStep::Isolate { broker: broker.into(), volume: None }
         } else {
             ClusterStep::Rejoin(broker.into())
         };
@@ -56,10 +51,7 @@ impl Session {
             Edit::Kill(id) => vec![ClusterStep::Kill(id.as_ref().into())],
             Edit::Stop(id) => vec![ClusterStep::Shutdown(id.as_ref().into())],
             Edit::Start(id) if self.is_running(id) => {
-                vec![
-                    ClusterStep::Shutdown(id.as_ref().into()),
-                    ClusterStep::restart(id),
-                ]
+                vec![ClusterStep::Shutdown(id.as_ref().into()), ClusterStep::restart(id)]
             }
             Edit::Start(id) => vec![ClusterStep::restart(id)],
             Edit::Drain(id) => self.drain(id),
@@ -81,14 +73,10 @@ impl Session {
             Edit::AddPartitions { topic, partitions } => {
                 vec![ClusterStep::add_partitions(topic, *partitions)]
             }
-            Edit::DeleteTopic(topic) => vec![ClusterStep::DeleteTopic {
-                topic: topic.as_ref().into(),
-            }],
-            Edit::AddConsumers {
-                group,
-                count,
-                settings,
-            } => {
+            Edit::DeleteTopic(topic) => {
+                vec![ClusterStep::DeleteTopic { topic: topic.as_ref().into() }]
+            }
+            Edit::AddConsumers { group, count, settings } => {
                 return self.start_consumers(
                     &BTreeSet::from([group]),
                     *count,
@@ -106,23 +94,20 @@ impl Session {
                 groups: distinct(groups).into_iter().collect(),
                 broker: broker.as_deref().map(Into::into),
             }],
-            Edit::WriteAssignment {
-                text,
-                raise_version,
-            } => self.write_assignment(text, *raise_version)?,
+            Edit::WriteAssignment { text, raise_version } => {
+                self.write_assignment(text, *raise_version)?
+            }
             Edit::SetManual(true) => vec![MANUAL_CLOCK],
             Edit::SetManual(false) => vec![ClusterStep::AUTO_CLOCK, ClusterStep::AUTO_ELECTIONS],
             Edit::Recompute => match self.kaas()?.refresh_command() {
                 Some(Command::MoveController { to, .. }) => vec![self.move_controller(&to)],
-                Some(_) => vec![ClusterStep::Recompute {
-                    apply: self.readers(),
-                }],
+                Some(_) => vec![ClusterStep::Recompute { apply: self.readers() }],
                 None => return Err(ModelError::NoController.into()),
             },
             Edit::Read(None) if self.is_manual() => vec![ClusterStep::Read],
-            Edit::Read(broker) => vec![ClusterStep::Apply {
-                broker: broker.as_deref().map(Into::into),
-            }],
+            Edit::Read(broker) => {
+                vec![ClusterStep::Apply { broker: broker.as_deref().map(Into::into) }]
+            }
             Edit::Sweep => vec![ClusterStep::Sweep],
             Edit::SetRule { .. }
             | Edit::SetWorkload(_)
@@ -174,11 +159,7 @@ impl Session {
     }
 
     pub(super) fn is_running(&self, broker: &Arc<str>) -> bool {
-        self.primary()
-            .simulation()
-            .cluster()
-            .live_brokers()
-            .contains(broker)
+        self.primary().simulation().cluster().live_brokers().contains(broker)
     }
 
     /// kaas' controller, if it is running and recomputes by itself.
@@ -225,9 +206,7 @@ impl Session {
     /// The ids that [`Edit::AddBroker`] and [`Edit::Scale`] give to new brokers, in order.
     pub fn next_broker_ids(&self) -> impl Iterator<Item = String> + use<> {
         let highest = self.brokers().pop().unwrap_or_else(|| "kaas-".into());
-        let first = node_id(&highest)
-            .parse::<u32>()
-            .map_or(0, |id| u64::from(id) + 1);
+        let first = node_id(&highest).parse::<u32>().map_or(0, |id| u64::from(id) + 1);
         let prefix = crate::broker_prefix(&highest).to_owned();
         (first..).map(move |number| format!("{prefix}{number}"))
     }
@@ -244,13 +223,9 @@ impl Session {
         let remove = |id: &Arc<str>| ClusterStep::Remove(id.as_ref().into());
         let mut steps: Vec<_> = ids.iter().rev().map(remove).collect();
         // Only a change of the alive brokers triggers a recompute.
-        let was_alive = |id: &Arc<str>| {
-            self.kaas()
-                .is_ok_and(|kaas| kaas.process(id) == Some((true, false)))
-        };
-        let has_controller = self
-            .automatic_controller()
-            .is_some_and(|id| !ids.contains(&id));
+        let was_alive =
+            |id: &Arc<str>| self.kaas().is_ok_and(|kaas| kaas.process(id) == Some((true, false)));
+        let has_controller = self.automatic_controller().is_some_and(|id| !ids.contains(&id));
         if has_controller && !ids.iter().any(was_alive) {
             steps.push(ClusterStep::Recompute { apply: None });
         }
@@ -260,12 +235,10 @@ impl Session {
     fn scale(&self, count: u32) -> Result<Vec<ClusterStep>, SessionError> {
         within("brokers", count.into(), BROKERS_MAX.into())?;
         let (brokers, count) = (self.brokers(), usize_of(count));
-        Ok(
-            match brokers.get(count..).filter(|surplus| !surplus.is_empty()) {
-                Some(surplus) => self.remove_brokers(surplus)?,
-                None => self.add_brokers(count - brokers.len()),
-            },
-        )
+        Ok(match brokers.get(count..).filter(|surplus| !surplus.is_empty()) {
+            Some(surplus) => self.remove_brokers(surplus)?,
+            None => self.add_brokers(count - brokers.len()),
+        })
     }
 
     fn add_groups(
@@ -276,10 +249,9 @@ impl Session {
         let run = self.primary();
         let mut groups = distinct(groups);
         groups.retain(|id| match kind {
-            NewGroups::Consumers(1..) | NewGroups::ConsumerProtocol(1..) => !run
-                .consumers(id)
-                .iter()
-                .any(|status| status.reading || status.is_rejoining()),
+            NewGroups::Consumers(1..) | NewGroups::ConsumerProtocol(1..) => {
+                !run.consumers(id).iter().any(|status| status.reading || status.is_rejoining())
+            }
             NewGroups::Consumers(0) | NewGroups::ConsumerProtocol(0) | NewGroups::Empty => {
                 run.group_state(id).is_none()
             }

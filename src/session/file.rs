@@ -52,15 +52,10 @@ impl Session {
         until: Option<Millis>,
         seed: Option<u64>,
     ) -> Result<(EditHistory, bool), SessionError> {
-        let steps = scenario
-            .steps
-            .iter()
-            .filter(|step| until.is_none_or(|end| step.at <= end));
+        let steps = scenario.steps.iter().filter(|step| until.is_none_or(|end| step.at <= end));
         let mut steps: Vec<_> = steps.map(|step| step.moved_to(step.at).source).collect();
         let end = until.unwrap_or(steps.last().map_or(0, time_of));
-        let has_end = steps
-            .pop_if(|step| note(step) == END && !is_command(step))
-            .is_some();
+        let has_end = steps.pop_if(|step| note(step) == END && !is_command(step)).is_some();
         let keeps_running = scenario.head.setup.elections == Elections::Auto
             || steps.iter().any(|step| ClientCommand::of(step).is_some());
         let (steps, edits) = split_edits(&steps);
@@ -92,9 +87,7 @@ impl Session {
             now = steps.iter().map(time_of).fold(now, Millis::max);
             let actions = vec![Action::new(now, steps, true)];
             now = now.saturating_add(*wait);
-            history
-                .changes
-                .push((Change::Insert { index, actions }, now));
+            history.changes.push((Change::Insert { index, actions }, now));
         }
         history.changes.seek(applied);
         Job::opening(history)
@@ -106,14 +99,7 @@ impl Session {
     /// # Errors
     /// The session exceeds a limit of the format.
     pub fn to_scenario(&self, title: &str) -> Result<String, SessionError> {
-        let volume = self
-            .primary()
-            .playback
-            .scenario()
-            .head
-            .setup
-            .volume
-            .values();
+        let volume = self.primary().playback.scenario().head.setup.volume.values();
         within(
             "bytes in a scenario",
             u64_of(volume.map(String::len).sum()),
@@ -173,16 +159,8 @@ impl Session {
         let all = &run.playback.scenario().steps;
         let rejected = run.playback.rejected_steps().iter();
         let rejected: BTreeSet<_> = rejected.map(|(step, _)| usize_of(*step)).collect();
-        let setup = run
-            .projection
-            .steps
-            .first()
-            .map_or(all.len(), |steps| steps.start);
-        let mut marked: Vec<_> = all
-            .iter()
-            .take(setup)
-            .map(|step| step.source.clone())
-            .collect();
+        let setup = run.projection.steps.first().map_or(all.len(), |steps| steps.start);
+        let mut marked: Vec<_> = all.iter().take(setup).map(|step| step.source.clone()).collect();
         for (index, (action, steps)) in self.actions().iter().zip(&run.projection.steps).enumerate()
         {
             let restart = self.rolling_restart_of(index);
@@ -206,10 +184,7 @@ impl Session {
 }
 
 fn origin_of(scenario: &Scenario, files: Files, seed: Option<u64>) -> Result<Origin, SessionError> {
-    let mut source = without(
-        &scenario.head_source(),
-        &["volume", "snapshot", "walkthrough"],
-    );
+    let mut source = without(&scenario.head_source(), &["volume", "snapshot", "walkthrough"]);
     if let Some(seed) = seed {
         source = with(source, "seed", json!(seed).into());
     }
@@ -238,16 +213,12 @@ fn split_edits(steps: &[Json]) -> (Vec<Json>, Vec<Change>) {
             let steps: Vec<_> = steps.iter().map(|step| without(step, &["note"])).collect();
             let action = Action::new(time_of(first), &steps, true);
             match edits.last_mut() {
-                Some(Change::Insert {
-                    index: start,
-                    actions,
-                }) if note(first) == CONTINUED && *start + actions.len() == index => {
+                Some(Change::Insert { index: start, actions })
+                    if note(first) == CONTINUED && *start + actions.len() == index =>
+                {
                     actions.push(action)
                 }
-                _ => edits.push(Change::Insert {
-                    index,
-                    actions: vec![action],
-                }),
+                _ => edits.push(Change::Insert { index, actions: vec![action] }),
             }
             index += 1;
         } else {

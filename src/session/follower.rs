@@ -150,11 +150,7 @@ impl Follower {
     #[must_use]
     pub fn session(&self) -> Session {
         let (actions, steps) = self.actions.iter().cloned().unzip();
-        let script = Script {
-            actions,
-            end: self.until,
-            ..self.history.script()
-        };
+        let script = Script { actions, end: self.until, ..self.history.script() };
         let projection = Projection {
             steps,
             is_live: true,
@@ -226,10 +222,7 @@ impl Session {
     pub(super) fn is_reacting_to(&self, action: &Action) -> bool {
         let elapsed = self.now().saturating_sub(action.at);
         let awaits_election = || self.primary().scene().unavailable().next().is_some();
-        let is_replay = self
-            .started()
-            .next_back()
-            .is_some_and(|last| last.is_recorded());
+        let is_replay = self.started().next_back().is_some_and(|last| last.is_recorded());
         (self.is_live() || is_replay)
             && (elapsed < REACTION_MS || (elapsed < ELECTION_MS && awaits_election()))
     }

@@ -62,10 +62,7 @@ impl Destination {
 
     /// The settled state after this many actions.
     pub(super) const fn after(actions: usize) -> Self {
-        Self::Latest {
-            actions,
-            at: Millis::MAX,
-        }
+        Self::Latest { actions, at: Millis::MAX }
     }
 }
 
@@ -97,15 +94,10 @@ impl Job {
             position: Position::default(),
             playing: None,
             difference: Arc::default(),
-            branches: earlier
-                .map(|session| session.branches.clone())
-                .unwrap_or_default(),
+            branches: earlier.map(|session| session.branches.clone()).unwrap_or_default(),
             is_as_opened: false,
         };
-        let tasks = (0..session.runs().len()).map(|run| Task {
-            run,
-            settling: None,
-        });
+        let tasks = (0..session.runs().len()).map(|run| Task { run, settling: None });
         Ok(Self {
             tasks: tasks.collect(),
             session,
@@ -121,11 +113,10 @@ impl Job {
         self.settles = settles;
         if settles {
             let script = &self.session.script;
-            self.tasks
-                .extend((0..self.session.runs().len()).map(|run| Task {
-                    run,
-                    settling: Some((script.end, Settling::new(script))),
-                }));
+            self.tasks.extend(
+                (0..self.session.runs().len())
+                    .map(|run| Task { run, settling: Some((script.end, Settling::new(script))) }),
+            );
         }
         self
     }
@@ -157,9 +148,7 @@ impl Job {
         });
         record.settles = self.settles;
         let branches = self.branches.iter();
-        record
-            .branches
-            .extend(branches.map(|job| job.to_record().into_branch()));
+        record.branches.extend(branches.map(|job| job.to_record().into_branch()));
         record
     }
 
@@ -196,10 +185,7 @@ impl Job {
     fn work(&mut self) -> Result<Option<u64>, SessionError> {
         let end = self.session.end();
         let runs = self.session.runs.as_mut_slice();
-        let next = self
-            .tasks
-            .last_mut()
-            .and_then(|task| Some((runs.get_mut(task.run)?, task)));
+        let next = self.tasks.last_mut().and_then(|task| Some((runs.get_mut(task.run)?, task)));
         let Some((run, task)) = next else {
             return self.work_on_branch();
         };

@@ -23,14 +23,10 @@ impl Session {
         let first = self.timeline.baseline(self.actions_started());
         let action = self.actions().get(..self.actions_started())?.get(first)?;
         let restart = self.rolling_restart_of(first);
-        Some(
-            match restart.filter(|actions| self.actions_started() <= actions.end) {
-                Some(_) => keys::LABEL_LATEST_RESTART_STEP.into(),
-                None => {
-                    Message::new(keys::LABEL_SINCE).with("action", vec![self.label(&action.kind)])
-                }
-            },
-        )
+        Some(match restart.filter(|actions| self.actions_started() <= actions.end) {
+            Some(_) => keys::LABEL_LATEST_RESTART_STEP.into(),
+            None => Message::new(keys::LABEL_SINCE).with("action", vec![self.label(&action.kind)]),
+        })
     }
 }
 
@@ -43,9 +39,7 @@ impl ActionKind {
             | Self::Stop(id)
             | Self::Start(id)
             | Self::Drain(id)
-            | Self::Other {
-                subject: Some(id), ..
-            } => *id = flavor.broker_name(id).into(),
+            | Self::Other { subject: Some(id), .. } => *id = flavor.broker_name(id).into(),
             Self::AddBrokers(ids) | Self::RemoveBrokers(ids) => *ids = flavor.broker_names(ids),
             _ => {}
         }

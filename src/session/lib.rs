@@ -183,10 +183,7 @@ impl Session {
         rested.finish_edit();
         let destination = if settles && rested.is_at_end() {
             let last = self.actions().len() - 1;
-            Destination::Play(
-                self.rolling_restart_of(last)
-                    .map_or(last, |actions| actions.start),
-            )
+            Destination::Play(self.rolling_restart_of(last).map_or(last, |actions| actions.start))
         } else {
             rested.here()
         };

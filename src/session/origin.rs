@@ -39,9 +39,7 @@ impl Origin {
             if source.get("brokers").is_none() {
                 head.setup.brokers.clear();
             }
-            head.setup
-                .topics
-                .take_if(|_| source.get("topics").is_none());
+            head.setup.topics.take_if(|_| source.get("topics").is_none());
             head.setup.volume = files;
         }
         let start = head.start(None)?;
@@ -50,18 +48,8 @@ impl Origin {
             head.setup.brokers = brokers.iter().map(ToString::to_string).collect();
         }
         let topics = start.cluster().partition_counts().iter();
-        head.setup.topics = Some(
-            topics
-                .map(|(name, count)| (name.to_string(), *count))
-                .collect(),
-        );
-        Ok(Self {
-            source,
-            head,
-            start,
-            steps: Vec::new(),
-            actions: Vec::new(),
-        })
+        head.setup.topics = Some(topics.map(|(name, count)| (name.to_string(), *count)).collect());
+        Ok(Self { source, head, start, steps: Vec::new(), actions: Vec::new() })
     }
 
     pub(super) fn with_steps(self, steps: Vec<Json>) -> Self {
@@ -71,11 +59,7 @@ impl Origin {
             .map(|steps| Action::new(steps.first().map_or(0, time_of), steps, false))
             .collect();
         actions.sort_by_key(|action| action.at);
-        Self {
-            steps,
-            actions,
-            ..self
-        }
+        Self { steps, actions, ..self }
     }
 
     pub(super) const fn design(&self) -> TimedDesign {

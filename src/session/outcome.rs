@@ -126,11 +126,8 @@ impl Session {
             return Vec::new();
         };
         let earlier = self.timeline.baseline(self.actions_started())..last;
-        let is_simulated = |index: &usize| {
-            self.actions()
-                .get(*index)
-                .is_some_and(|action| !action.is_recorded())
-        };
+        let is_simulated =
+            |index: &usize| self.actions().get(*index).is_some_and(|action| !action.is_recorded());
         earlier.filter(is_simulated).chain([last]).collect()
     }
 
@@ -167,9 +164,7 @@ impl Session {
             brokers: run.simulation().cluster().all_brokers().len(),
             groups: scene.groups.len(),
             moved: scene.moved,
-            destinations: gainers
-                .map(|broker| (broker.id.clone(), broker.gained))
-                .collect(),
+            destinations: gainers.map(|broker| (broker.id.clone(), broker.gained)).collect(),
             unavailable: scene.unavailable().count(),
             stale_copies: scene.stale_copies,
             version: scene
@@ -180,21 +175,14 @@ impl Session {
             empty_brokers,
             reconciling: reconciling(run),
             consumers: run.census().total(),
-            effects: if finished {
-                SideEffects::of(run)
-            } else {
-                SideEffects::default()
-            },
+            effects: if finished { SideEffects::of(run) } else { SideEffects::default() },
         }
     }
 }
 
 /// Why none of an action's steps took effect.
 fn skipped(run: &Run, action: usize) -> Option<Message> {
-    let (_, reason) = run
-        .skipped()
-        .into_iter()
-        .find(|(index, _)| *index == action)?;
+    let (_, reason) = run.skipped().into_iter().find(|(index, _)| *index == action)?;
     let took_effect = |index: usize| {
         let step = run.playback.scenario().steps.get(index);
         let mut rejected = run.playback.rejected_steps().iter();
@@ -207,13 +195,8 @@ fn skipped(run: &Run, action: usize) -> Option<Message> {
 /// The number of groups that did not exist before an action.
 fn groups_added(run: &Run, action: usize) -> usize {
     let placement = run.placement();
-    let states = placement
-        .states
-        .get(placement.states_of(action..action + 1));
-    let changes = states
-        .into_iter()
-        .flatten()
-        .flat_map(|state| &state.changes);
+    let states = placement.states.get(placement.states_of(action..action + 1));
+    let changes = states.into_iter().flatten().flat_map(|state| &state.changes);
     changes.filter(|change| change.from.is_none()).count()
 }
 
@@ -224,11 +207,7 @@ fn reconciling(run: &Run) -> usize {
         .filter(|event| matches!(event.what, EventKind::GroupEpochBumped { .. }));
     let mut groups: BTreeSet<_> = changes.filter_map(|event| event.group.as_deref()).collect();
     let cluster = run.simulation().cluster();
-    groups.retain(|group| {
-        cluster
-            .group_state(group)
-            .is_some_and(GroupState::awaits_target)
-    });
+    groups.retain(|group| cluster.group_state(group).is_some_and(GroupState::awaits_target));
     groups.len()
 }
 
@@ -242,9 +221,7 @@ fn empty_brokers(run: &Run) -> Vec<Arc<str>> {
     let is_new =
         |broker: &&SceneBroker| broker.health == Health::Alive && !before.contains(&broker.id);
     let new = run.scene().brokers.iter().filter(is_new);
-    new.filter(|broker| broker.groups.is_empty())
-        .map(|broker| broker.id.clone())
-        .collect()
+    new.filter(|broker| broker.groups.is_empty()).map(|broker| broker.id.clone()).collect()
 }
 
 fn reason(run: &Run, action: &ActionKind, finished: bool) -> Reason {
@@ -254,24 +231,15 @@ fn reason(run: &Run, action: &ActionKind, finished: bool) -> Reason {
         return reason;
     }
     let is_empty = |id: &Arc<str>| {
-        scene.unplaced.is_empty()
-            && scene
-                .broker(id)
-                .is_none_or(|broker| broker.groups.is_empty())
+        scene.unplaced.is_empty() && scene.broker(id).is_none_or(|broker| broker.groups.is_empty())
     };
     let leads_nothing = |id: &Arc<str>| {
         kaas.is_none()
-            && scene
-                .broker(id)
-                .is_some_and(|broker| broker.offsets_partitions.is_empty())
+            && scene.broker(id).is_some_and(|broker| broker.offsets_partitions.is_empty())
     };
     match action {
         _ if scene.groups.is_empty() => Reason::NoGroups,
-        _ if scene
-            .brokers
-            .iter()
-            .all(|broker| broker.health != Health::Alive) =>
-        {
+        _ if scene.brokers.iter().all(|broker| broker.health != Health::Alive) => {
             Reason::NoLiveBroker
         }
         ActionKind::Kill(id) | ActionKind::Stop(id) | ActionKind::Drain(id) if is_empty(id) => {
@@ -297,15 +265,11 @@ fn is_out_of_sync(run: &Run, id: &Arc<str>) -> bool {
     let System::Kafka(cluster) = run.simulation().system() else {
         return false;
     };
-    (0..)
-        .zip(cluster.offsets_leaders())
-        .any(|(partition, leader)| {
-            leader.is_none()
-                && cluster.replicas(partition).contains(id)
-                && cluster
-                    .replica_sets(partition)
-                    .is_some_and(|sets| !sets.candidates().contains(id))
-        })
+    (0..).zip(cluster.offsets_leaders()).any(|(partition, leader)| {
+        leader.is_none()
+            && cluster.replicas(partition).contains(id)
+            && cluster.replica_sets(partition).is_some_and(|sets| !sets.candidates().contains(id))
+    })
 }
 
 /// Whether the cluster has yet to act on a change of its brokers or of its assignment.

@@ -19,12 +19,8 @@ pub(super) fn baselines(script: &Script, runs: &[Run], timeline: &Timeline) -> V
     let mut baselines = vec![0];
     let mut first = 0;
     let mut brokers = Vec::from_iter(runs.iter().map(Brokers::at_start));
-    for ((index, action), previous) in script
-        .actions
-        .iter()
-        .enumerate()
-        .skip(1)
-        .zip(&script.actions)
+    for ((index, action), previous) in
+        script.actions.iter().enumerate().skip(1).zip(&script.actions)
     {
         let mut ranges = brokers
             .iter_mut()
@@ -121,9 +117,7 @@ impl<'r> Brokers<'r> {
         let in_force = changes
             .rfind(|change| change.frames <= self.position)
             .and_then(|change| change.in_force.as_ref());
-        let mut listed = in_force
-            .into_iter()
-            .flat_map(|view| &view.assignment().brokers);
+        let mut listed = in_force.into_iter().flat_map(|view| &view.assignment().brokers);
         let is_automatic = || {
             let state = playback.frame_state(self.position, None);
             let kaas = state.system().kaas();

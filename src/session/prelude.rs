@@ -15,9 +15,8 @@ use super::projection::project;
 use super::{Session, SessionError};
 
 /// The fields of a head that describe its file and not its cluster.
-const DESCRIPTION: [&str; 8] = [
-    "$schema", "name", "title", "about", "notes", "evidence", "verified", "tags",
-];
+const DESCRIPTION: [&str; 8] =
+    ["$schema", "name", "title", "about", "notes", "evidence", "verified", "tags"];
 
 /// A cluster at time 0.
 pub struct InitialState {
@@ -59,11 +58,7 @@ impl InitialState {
         if self.files.is_empty() {
             return head;
         }
-        with(
-            head,
-            "volume",
-            object(self.files.iter().map(|(path, text)| (path, string(text)))),
-        )
+        with(head, "volume", object(self.files.iter().map(|(path, text)| (path, string(text)))))
     }
 }
 
@@ -71,10 +66,7 @@ impl Prelude {
     pub fn empty(flavor: Flavor, head: Json) -> Self {
         Self {
             flavor,
-            initial: InitialState {
-                head,
-                files: Files::new(),
-            },
+            initial: InitialState { head, files: Files::new() },
             actions: Vec::new(),
             end: 0,
         }
@@ -90,26 +82,16 @@ impl Prelude {
         } else {
             without(&head_json(&scenario.head), &DESCRIPTION)
         };
-        let setup = 0..projection
-            .steps
-            .first()
-            .map_or(scenario.steps.len(), |steps| steps.start);
-        let actions = std::iter::once(setup)
-            .chain(projection.steps)
-            .filter_map(|range| {
-                let steps = scenario.steps.get(range)?;
-                let sources = steps.iter().map(|step| without(&step.source, &["at"]));
-                Some((steps.first()?.at, sources.collect()))
-            });
+        let setup = 0..projection.steps.first().map_or(scenario.steps.len(), |steps| steps.start);
+        let actions = std::iter::once(setup).chain(projection.steps).filter_map(|range| {
+            let steps = scenario.steps.get(range)?;
+            let sources = steps.iter().map(|step| without(&step.source, &["at"]));
+            Some((steps.first()?.at, sources.collect()))
+        });
         let actions = actions.collect();
         let mut files = scenario.head.setup.volume;
         files.retain(|path, _| !is_secret(path));
-        Ok(Self {
-            flavor,
-            initial: InitialState { head, files },
-            actions,
-            end: session.end(),
-        })
+        Ok(Self { flavor, initial: InitialState { head, files }, actions, end: session.end() })
     }
 
     /// The steps that switch on the clock and the elections, if these are manual at the end.

@@ -46,10 +46,7 @@ pub(super) fn project(
     for (index, action) in script.actions.iter().enumerate() {
         projection.has_real_clients |= action.is_recorded();
         if action.is_edit
-            && matches!(
-                action.kind,
-                ActionKind::WriteAssignment | ActionKind::Pin { .. }
-            )
+            && matches!(action.kind, ActionKind::WriteAssignment | ActionKind::Pin { .. })
         {
             projection.manual_writes.push(index);
         }
@@ -65,9 +62,7 @@ pub(super) fn project(
                 problem.get_or_insert(reason(error, flavor));
             }
         }
-        projection
-            .invalid
-            .extend(problem.map(|reason| (index, reason)));
+        projection.invalid.extend(problem.map(|reason| (index, reason)));
         projection.steps.push(first..builder.len());
     }
     Ok((builder.finish(), projection))
@@ -92,10 +87,7 @@ impl Projection {
 }
 
 /// Whether a step is invalid because only the other system has it.
-#[expect(
-    clippy::disallowed_fields,
-    reason = "the id of the key is the code of the error"
-)]
+#[expect(clippy::disallowed_fields, reason = "the id of the key is the code of the error")]
 fn needs_other_system(error: &ScenarioError) -> bool {
     let mut problems = error.problems.iter();
     problems.any(|problem| problem.message.key == keys::SCENARIO_FLAVOR_ONLY)

@@ -30,11 +30,7 @@ impl Session {
                     let at = trial.time_after(&rest) + delay;
                     runs.push(trial.trace(&finish(trial.action(&rest, at)).await?, at));
                 }
-                table.columns.push(Column {
-                    name: variation.title(),
-                    side: None,
-                    runs,
-                });
+                table.columns.push(Column { name: variation.title(), side: None, runs });
             }
             Ok(table)
         };
@@ -58,9 +54,7 @@ impl Session {
             true => grouped(least.into()),
             false => format!("{}–{}", grouped(least.into()), grouped(most.into())),
         };
-        answer
-            .limits
-            .push(Message::new(keys::RANKING_ASSUMPTION).with("ms", assumed));
+        answer.limits.push(Message::new(keys::RANKING_ASSUMPTION).with("ms", assumed));
         Ok(answer)
     }
 }
@@ -79,17 +73,10 @@ impl Ranked<'_> {
     fn answer(&self) -> Answer {
         let (mut turn, mut notes) = (None, Vec::new());
         match self.experiment.turn {
-            Turn::At {
-                assign_ms,
-                below,
-                above,
-            } => {
+            Turn::At { assign_ms, below, above } => {
                 let message = Message::new(keys::RANKING_TURN).with("ms", assign_ms);
-                turn = Some(
-                    message
-                        .with("below", self.name(below))
-                        .with("above", self.name(above)),
-                );
+                turn =
+                    Some(message.with("below", self.name(below)).with("above", self.name(above)));
             }
             Turn::NotUpTo(ms) => notes.push(Message::new(keys::RANKING_NO_TURN).with("ms", ms)),
             Turn::Unknown => {}
@@ -102,10 +89,7 @@ impl Ranked<'_> {
             worse: self.is_level().then_some(Worse::Neither),
             costs: self.costs(),
             notes,
-            ..Answer::new(
-                Tone::Neutral,
-                self.conclusion().with("group", shown(self.group)),
-            )
+            ..Answer::new(Tone::Neutral, self.conclusion().with("group", shown(self.group)))
         }
     }
 
@@ -135,35 +119,23 @@ impl Ranked<'_> {
         let headline = |result: &str| {
             Message::new(keys::RANKING_HEADLINE)
                 .with("result", result)
-                .with(
-                    "best",
-                    self.best().map(|best| self.name(best)).unwrap_or_default(),
-                )
+                .with("best", self.best().map(|best| self.name(best)).unwrap_or_default())
         };
         let amount = |index: usize| {
             Vec::from_iter(
-                amounts(&self.experiment.table)
-                    .into_iter()
-                    .nth(index)
-                    .map(|amount| amount.text),
+                amounts(&self.experiment.table).into_iter().nth(index).map(|amount| amount.text),
             )
         };
         match (self.best(), self.rival(), order) {
             (Some(best), Some(rival), _) => {
-                let (equal, varying) = if self.other_percent == 0 {
-                    (rival, best)
-                } else {
-                    (best, rival)
-                };
+                let (equal, varying) =
+                    if self.other_percent == 0 { (rival, best) } else { (best, rival) };
                 Message::new(keys::RANKING_DEPENDS)
                     .with("equal", self.name(equal))
                     .with("varying", self.name(varying))
             }
             (Some(best), None, [_, next, ..]) => Message::new(keys::RANKING_INSTEAD)
-                .with(
-                    "winner",
-                    vec![headline("best").with("group", shown(self.group))],
-                )
+                .with("winner", vec![headline("best").with("group", shown(self.group))])
                 .with("least", amount(best))
                 .with("more", amount(*next))
                 .with("next", self.name(*next)),
@@ -187,26 +159,19 @@ impl Ranked<'_> {
         if let Some(loser) = self.sole_loser().filter(|_| self.rival().is_none()) {
             return Some(Message::new(keys::RANKING_WHY_WORST).with("worst", self.name(loser)));
         }
-        Some(Message::new(
-            match self.best().and_then(|index| self.variations.get(index)) {
-                _ if self.rival().is_some() => keys::RANKING_WHY_BATCHES,
-                Some(Variation::Protocol(RebalanceProtocol::Eager)) => keys::RANKING_WHY_EAGER,
-                Some(Variation::Protocol(_)) => keys::RANKING_WHY_INCREMENTAL,
-                None if !self.is_level() && !self.experiment.ranking.order.is_empty() => {
-                    keys::RANKING_WHY_TIE
-                }
-                _ => return None,
-            },
-        ))
+        Some(Message::new(match self.best().and_then(|index| self.variations.get(index)) {
+            _ if self.rival().is_some() => keys::RANKING_WHY_BATCHES,
+            Some(Variation::Protocol(RebalanceProtocol::Eager)) => keys::RANKING_WHY_EAGER,
+            Some(Variation::Protocol(_)) => keys::RANKING_WHY_INCREMENTAL,
+            None if !self.is_level() && !self.experiment.ranking.order.is_empty() => {
+                keys::RANKING_WHY_TIE
+            }
+            _ => return None,
+        }))
     }
 
     fn costs(&self) -> Costs {
-        let ConsumerExperiment {
-            table,
-            opposite,
-            ranking,
-            ..
-        } = &self.experiment;
+        let ConsumerExperiment { table, opposite, ranking, .. } = &self.experiment;
         let is_stated = self.best().is_some()
             && self.rival().is_none()
             && (ranking.order.len(), table.columns.len()) == (2, 2);
@@ -221,11 +186,7 @@ impl Ranked<'_> {
     }
 
     fn name(&self, index: usize) -> Vec<Message> {
-        Vec::from_iter(
-            self.variations
-                .get(index)
-                .map(|variation| variation.title()),
-        )
+        Vec::from_iter(self.variations.get(index).map(|variation| variation.title()))
     }
 }
 

@@ -108,10 +108,7 @@ impl Group {
                 })
                 .collect()
         };
-        Some(Self {
-            generation: group.generation(),
-            members,
-        })
+        Some(Self { generation: group.generation(), members })
     }
 }
 
@@ -127,13 +124,5 @@ fn member_status(
         (false, _) => (State::Rebalancing, Activity::Joining),
     };
     let id = id.into();
-    (
-        client_id.into(),
-        ConsumerStatus {
-            id,
-            state,
-            reading,
-            activity,
-        },
-    )
+    (client_id.into(), ConsumerStatus { id, state, reading, activity })
 }

@@ -87,11 +87,7 @@ impl Session {
             stop,
             settles: false,
             walkthrough: history.walkthrough.to_vec(),
-            branches: self
-                .branches
-                .iter()
-                .map(|branch| branch.to_record().into_branch())
-                .collect(),
+            branches: self.branches.iter().map(|branch| branch.to_record().into_branch()).collect(),
         }
     }
 
@@ -100,15 +96,10 @@ impl Session {
     /// # Errors
     /// Its head is invalid, or it exceeds a limit.
     pub fn restore(mut record: Record, files: Files) -> Result<Job, SessionError> {
-        let head = record
-            .head
-            .take()
-            .map_or_else(|| Json::from(serde_json::json!({})), |head| head.0);
+        let head =
+            record.head.take().map_or_else(|| Json::from(serde_json::json!({})), |head| head.0);
         let steps = plain(std::mem::take(&mut record.steps));
-        record.into_job(&EditHistory::new(
-            Origin::new(head, files)?.with_steps(steps),
-            0,
-        ))
+        record.into_job(&EditHistory::new(Origin::new(head, files)?.with_steps(steps), 0))
     }
 
     /// Opens the second scenario of a format 1 link, and runs it at least until `time`.
@@ -121,11 +112,7 @@ impl Session {
     pub fn restore_format_1(mut scenario: Scenario, time: Millis) -> Result<Job, SessionError> {
         let is = |step: &Step, command| ClusterCommand::of(&step.source) == Some(command);
         let last_leader = scenario.steps.iter().rposition(|step| is(step, Leader));
-        let mut later = scenario
-            .steps
-            .iter()
-            .enumerate()
-            .skip(last_leader.unwrap_or_default());
+        let mut later = scenario.steps.iter().enumerate().skip(last_leader.unwrap_or_default());
         let kill = later.find_map(|(index, step)| is(step, Kill).then_some((index, step.at)));
         if let Some((index, at)) = kill.filter(|_| scenario.head.flavor == Flavor::Kafka) {
             let source = WrittenStep::from(ClusterStep::AUTO_ELECTIONS).into_json();
@@ -147,19 +134,11 @@ impl Record {
     /// Takes back the last edit, if any, without simulating it first.
     #[must_use]
     pub fn undone(&self) -> Self {
-        Self {
-            applied: self.applied.saturating_sub(1),
-            settles: false,
-            ..self.clone()
-        }
+        Self { applied: self.applied.saturating_sub(1), settles: false, ..self.clone() }
     }
 
     pub(super) fn into_branch(self) -> Self {
-        Self {
-            head: None,
-            steps: Vec::new(),
-            ..self
-        }
+        Self { head: None, steps: Vec::new(), ..self }
     }
 
     fn into_job(self, unedited: &EditHistory) -> Result<Job, SessionError> {
@@ -189,10 +168,10 @@ impl Record {
 
 impl From<&Change> for StoredChange {
     fn from(change: &Change) -> Self {
-        let actions = change.actions().iter().map(|action| StoredAction {
-            at: action.at,
-            steps: verbatim(&action.steps),
-        });
+        let actions = change
+            .actions()
+            .iter()
+            .map(|action| StoredAction { at: action.at, steps: verbatim(&action.steps) });
         match change {
             Change::Insert { index, .. } => Self::Insert(*index, actions.collect()),
             Change::Replace { index, .. } => Self::Replace(*index, actions.collect()),
@@ -206,24 +185,19 @@ impl From<StoredChange> for Change {
     fn from(change: StoredChange) -> Self {
         let restored = |actions: Vec<StoredAction>| -> Vec<Arc<Action>> {
             let actions = actions.into_iter();
-            actions
-                .map(|action| Action::new(action.at, &plain(action.steps), true))
-                .collect()
+            actions.map(|action| Action::new(action.at, &plain(action.steps), true)).collect()
         };
         match change {
-            StoredChange::Insert(index, actions) => Self::Insert {
-                index,
-                actions: restored(actions),
-            },
-            StoredChange::Replace(index, actions) => Self::Replace {
-                index,
-                actions: restored(actions),
-            },
+            StoredChange::Insert(index, actions) => {
+                Self::Insert { index, actions: restored(actions) }
+            }
+            StoredChange::Replace(index, actions) => {
+                Self::Replace { index, actions: restored(actions) }
+            }
             StoredChange::Rule(rule, variant) => Self::Rule { rule, variant },
-            StoredChange::Workload(produced, processed) => Self::Workload(Workload {
-                produced,
-                processed,
-            }),
+            StoredChange::Workload(produced, processed) => {
+                Self::Workload(Workload { produced, processed })
+            }
         }
     }
 }

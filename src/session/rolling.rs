@@ -26,11 +26,7 @@ impl Session {
             actions.push(Action::new(start, &[step], true));
         }
         let end = actions.last().map_or(0, |last| last.at);
-        let later = self
-            .actions()
-            .iter()
-            .enumerate()
-            .skip(self.actions_started());
+        let later = self.actions().iter().enumerate().skip(self.actions_started());
         let mut overlapped = later.take_while(|(_, action)| action.at <= end);
         if overlapped.any(|(index, _)| self.rolling_restart_of(index).is_some()) {
             return Err(Message::new(keys::SESSION_RESTART_OVERLAP).into());
@@ -61,10 +57,8 @@ impl Session {
         let actions = self.actions().get(self.ended_restart()?)?.iter();
         let steps = actions
             .filter(|action| matches!(action.kind, ActionKind::Stop(_) | ActionKind::Start(_)));
-        let is_default = steps
-            .clone()
-            .zip(steps.skip(1))
-            .all(|(one, next)| next.at - one.at == RESTART_STEP_MS);
+        let is_default =
+            steps.clone().zip(steps.skip(1)).all(|(one, next)| next.at - one.at == RESTART_STEP_MS);
         is_default.then(|| keys::OUTCOME_RESTART_ASSUMPTION.into())
     }
 }

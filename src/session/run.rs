@@ -218,8 +218,7 @@ impl Run {
     #[must_use]
     pub fn assignments(&self) -> &[AssignmentChange] {
         let all = self.playback.assignments();
-        all.split_at(all.partition_point(|change| change.frames <= self.position))
-            .0
+        all.split_at(all.partition_point(|change| change.frames <= self.position)).0
     }
 
     /// The index of the action that a step of the playback's scenario belongs to.
@@ -249,9 +248,7 @@ impl Run {
     pub fn impact(&self) -> BTreeMap<Arc<str>, Impact> {
         let mut impacts = self.simulation.impact();
         for impact in impacts.values_mut() {
-            impact
-                .refusals
-                .retain(|response, _| is_failure(response.error));
+            impact.refusals.retain(|response, _| is_failure(response.error));
         }
         impacts
     }

@@ -183,11 +183,8 @@ impl Scene {
                 slot: placement.slot,
                 ..SceneGroup::new(
                     id.clone(),
-                    (placement
-                        .owner
-                        .broker
-                        .filter(|broker| names_broker(view, broker)))
-                    .map(Arc::from),
+                    (placement.owner.broker.filter(|broker| names_broker(view, broker)))
+                        .map(Arc::from),
                     Vec::new(),
                 )
             }
@@ -205,8 +202,7 @@ impl Scene {
     }
 
     fn sort_brokers(&mut self) {
-        self.brokers
-            .sort_by_cached_key(|broker| broker_order(&broker.id));
+        self.brokers.sort_by_cached_key(|broker| broker_order(&broker.id));
     }
 
     /// Looks up a group.
@@ -224,14 +220,8 @@ impl Scene {
 
     /// The groups without a running coordinator.
     pub fn unavailable(&self) -> impl Iterator<Item = &SceneGroup> {
-        let dead = self
-            .brokers
-            .iter()
-            .filter(|broker| broker.health == Health::Dead);
-        let indexes = self
-            .unplaced
-            .iter()
-            .chain(dead.flat_map(|broker| &broker.groups));
+        let dead = self.brokers.iter().filter(|broker| broker.health == Health::Dead);
+        let indexes = self.unplaced.iter().chain(dead.flat_map(|broker| &broker.groups));
         indexes.filter_map(|index| self.groups.get(*index))
     }
 
@@ -252,11 +242,7 @@ impl Scene {
             epoch: group.epoch,
             hash_broker: group.hash_coordinator,
             slot: group.slot,
-            ..SceneGroup::new(
-                group.id,
-                group.coordinator.filter(is_named),
-                group.resident_on,
-            )
+            ..SceneGroup::new(group.id, group.coordinator.filter(is_named), group.resident_on)
         });
         let version = |view: &Arc<View>| view.assignment().assignment_version;
         let mut scene = Self {
@@ -296,11 +282,7 @@ impl Scene {
                 ..SceneGroup::new(id, leader.cloned(), copies)
             }
         });
-        Self {
-            brokers: brokers.collect(),
-            groups: groups.collect(),
-            ..Self::default()
-        }
+        Self { brokers: brokers.collect(), groups: groups.collect(), ..Self::default() }
     }
 
     /// The number of groups that another assignment would move.
@@ -330,10 +312,8 @@ impl Scene {
         // A group that did not exist, such as a new one or a misspelt pin, has not moved.
         let existing = LazyCell::new(existing);
         for group in &mut self.groups {
-            let (from, to) = (
-                before.cluster().coordinator(&group.id),
-                group.coordinator.as_deref(),
-            );
+            let (from, to) =
+                (before.cluster().coordinator(&group.id), group.coordinator.as_deref());
             group.moved = from != to
                 && self.brokers.iter().any(|broker| Some(&*broker.id) == to)
                 && existing.contains(&group.id);
@@ -345,15 +325,11 @@ impl Scene {
 
     fn mark_sweeps(&mut self, events: &[Event]) {
         let sweeps = events.iter().filter(|event| {
-            matches!(
-                event.what,
-                EventKind::GroupLost { .. } | EventKind::GroupRelinquished { .. }
-            )
+            matches!(event.what, EventKind::GroupLost { .. } | EventKind::GroupRelinquished { .. })
         });
         for event in sweeps {
-            let index = self
-                .groups
-                .binary_search_by(|group| Some(&group.id).cmp(&event.group.as_ref()));
+            let index =
+                self.groups.binary_search_by(|group| Some(&group.id).cmp(&event.group.as_ref()));
             if let Some(group) = index.ok().and_then(|index| self.groups.get_mut(index)) {
                 group.swept_from.clone_from(&event.broker);
             }
@@ -365,18 +341,11 @@ impl Scene {
         let brokers = self.brokers.iter_mut();
         let mut brokers: BTreeMap<_, _> =
             brokers.map(|broker| (broker.id.clone(), broker)).collect();
-        let (moved, stayed): (Vec<_>, Vec<_>) = self
-            .groups
-            .iter()
-            .enumerate()
-            .partition(|(_, group)| group.moved);
+        let (moved, stayed): (Vec<_>, Vec<_>) =
+            self.groups.iter().enumerate().partition(|(_, group)| group.moved);
         self.moved = moved.len();
         for (index, group) in moved.into_iter().chain(stayed) {
-            match group
-                .coordinator
-                .as_ref()
-                .and_then(|id| brokers.get_mut(id))
-            {
+            match group.coordinator.as_ref().and_then(|id| brokers.get_mut(id)) {
                 Some(broker) => {
                     broker.groups.push(index);
                     broker.gained += usize::from(group.moved);
@@ -408,9 +377,7 @@ impl Scene {
         match &event.what {
             EventKind::FileWritten { path } => {
                 **path == *ASSIGNMENT
-                    || event
-                        .offsets_file_group()
-                        .is_some_and(|id| self.group(id).is_none())
+                    || event.offsets_file_group().is_some_and(|id| self.group(id).is_none())
             }
             EventKind::GroupCreated | EventKind::GroupLoaded { .. } => {
                 group().is_none_or(|group| group.coordinator != event.broker)
@@ -477,12 +444,7 @@ impl SceneGroup {
     fn new(id: Arc<str>, coordinator: Option<Arc<str>>, mut copies: Vec<Arc<str>>) -> Self {
         copies.retain(|broker| Some(broker) != coordinator.as_ref());
         copies.shrink_to_fit();
-        Self {
-            id,
-            coordinator,
-            stale_on: copies,
-            ..Self::default()
-        }
+        Self { id, coordinator, stale_on: copies, ..Self::default() }
     }
 }
 
@@ -490,16 +452,9 @@ impl SceneGroup {
 /// as a group that existed only in a killed broker's memory.
 pub(super) fn known_groups(system: &System, events: &[Event]) -> BTreeSet<Arc<str>> {
     let mut groups = system.cluster().all_groups();
-    let unlisted = events
-        .iter()
-        .filter_map(existence)
-        .filter(|(id, _)| !groups.contains(*id));
+    let unlisted = events.iter().filter_map(existence).filter(|(id, _)| !groups.contains(*id));
     let unlisted = BTreeMap::from_iter(unlisted).into_iter();
-    groups.extend(
-        unlisted
-            .filter(|(_, exists)| *exists)
-            .map(|(id, _)| id.into()),
-    );
+    groups.extend(unlisted.filter(|(_, exists)| *exists).map(|(id, _)| id.into()));
     groups
 }
 
@@ -553,7 +508,5 @@ fn fallback(view: &View, slot: u32) -> Option<Arc<str>> {
     if brokers.is_alive(slot) || brokers.slots() != brokers.len() || is_by_id {
         return None;
     }
-    brokers
-        .id(brokers.coordinator_of_slot(slot)?)
-        .map(Arc::from)
+    brokers.id(brokers.coordinator_of_slot(slot)?).map(Arc::from)
 }

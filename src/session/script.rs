@@ -116,16 +116,10 @@ impl EditHistory {
             script.end = *end;
         }
         script.end = script.end.max(script.last_action_at());
-        let edits = self
-            .changes
-            .applied()
-            .iter()
-            .map(|(change, _)| change.actions());
-        let restarts = edits
-            .filter(|actions| is_rolling_restart(actions))
-            .filter_map(|actions| {
-                Some(script.index_of(actions.first()?)?..script.index_of(actions.last()?)? + 1)
-            });
+        let edits = self.changes.applied().iter().map(|(change, _)| change.actions());
+        let restarts = edits.filter(|actions| is_rolling_restart(actions)).filter_map(|actions| {
+            Some(script.index_of(actions.first()?)?..script.index_of(actions.last()?)? + 1)
+        });
         script.rolling_restarts = restarts.collect();
         script
     }
@@ -163,9 +157,7 @@ impl Script {
     }
 
     pub(super) fn index_of(&self, action: &Arc<Action>) -> Option<usize> {
-        self.actions
-            .iter()
-            .position(|other| Arc::ptr_eq(other, action))
+        self.actions.iter().position(|other| Arc::ptr_eq(other, action))
     }
 
     /// The actions of the rolling restart that an action is part of.

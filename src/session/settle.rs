@@ -40,10 +40,7 @@ pub(super) struct Settling {
 
 impl Settling {
     pub(super) fn new(script: &Script) -> Self {
-        let action = script
-            .actions
-            .last()
-            .map_or(ActionKind::Wait, |action| action.kind.clone());
+        let action = script.actions.last().map_or(ActionKind::Wait, |action| action.kind.clone());
         let quiet_ms = match action {
             ActionKind::NetworkFault | ActionKind::Heal => FAULT_QUIET_MS,
             _ => QUIET_MS,
@@ -78,16 +75,8 @@ impl Settling {
     fn check_consumers(&mut self, playback: &Playback) -> bool {
         let (simulation, now) = (playback.last_state(), playback.end());
         let groups = status::consumers(simulation);
-        let reading = groups
-            .values()
-            .flatten()
-            .filter(|status| status.reading)
-            .count();
-        if self
-            .reading
-            .replace(reading)
-            .is_some_and(|before| before != reading)
-        {
+        let reading = groups.values().flatten().filter(|status| status.reading).count();
+        if self.reading.replace(reading).is_some_and(|before| before != reading) {
             self.last_change = self.last_change.max(now - 1);
         }
         let timeouts = groups
@@ -107,9 +96,7 @@ impl Settling {
             Timer::PreferredLeader => matches!(self.action, ActionKind::Start(_)),
             _ => false,
         };
-        let is_manual = system
-            .kaas()
-            .is_ok_and(|cluster| cluster.clock() != Clock::Auto);
+        let is_manual = system.kaas().is_ok_and(|cluster| cluster.clock() != Clock::Auto);
         !is_manual && system.cluster().timers().any(is_awaited)
     }
 }
@@ -122,9 +109,7 @@ fn timeout(
     consumers: &[ConsumerStatus],
 ) -> Millis {
     let simulation = playback.last_state();
-    let active = consumers
-        .iter()
-        .filter(|status| status.reading || status.is_rejoining());
+    let active = consumers.iter().filter(|status| status.reading || status.is_rejoining());
     let group = simulation.cluster().resident_group(group);
     let has_silent_member = group.is_some_and(|group| group.member_count() > active.count());
     let broker = &playback.scenario().head.kafka.config;

@@ -36,11 +36,7 @@ impl VolumeSnapshot {
         let simulation = playback.state_at(frames);
         let cluster = simulation.system().kaas().ok()?;
         let (mut written, mut started) = (BTreeMap::new(), BTreeMap::new());
-        for event in playback
-            .events()
-            .iter()
-            .take(playback.events_before(frames))
-        {
+        for event in playback.events().iter().take(playback.events_before(frames)) {
             match (&event.what, &event.broker) {
                 (EventKind::FileWritten { path }, _) => written.insert(&**path, event.at),
                 (EventKind::BrokerStarted, Some(broker)) => started.insert(&**broker, event.at),
@@ -62,10 +58,8 @@ impl VolumeSnapshot {
         };
         let files = Vec::from_iter(cluster.file_paths().iter().filter_map(|path| file(path)));
         let is_frozen = |broker: &str| {
-            let whole = TrafficFilter {
-                broker: Some(broker.to_owned()),
-                ..TrafficFilter::default()
-            };
+            let whole =
+                TrafficFilter { broker: Some(broker.to_owned()), ..TrafficFilter::default() };
             let mut faults = simulation.clients().active_faults();
             faults.any(|fault| fault.kind == NetworkFault::Cut && fault.between == whole)
         };
@@ -99,18 +93,11 @@ impl VolumeSnapshot {
         };
         let mut volume = Volume::read(files.clone());
         volume.identify(&extras);
-        Some(Self {
-            volume,
-            files,
-            extras,
-        })
+        Some(Self { volume, files, extras })
     }
 
     fn analyzed(&self) -> Answer {
-        let options = Options {
-            now: self.extras.time,
-            ..Options::default()
-        };
+        let options = Options { now: self.extras.time, ..Options::default() };
         let analysis = Analysis::of_copy(&self.volume, &self.extras, options).finish(&self.volume);
         let answer = analysis.draft(&self.volume, None).finish().answer;
         answer.at(self.target(&["snapshot.tar.gz"]))
@@ -124,19 +111,12 @@ impl VolumeSnapshot {
             target: self.target(&["before.tar.gz", "after.tar.gz"]),
             ..Request::default()
         };
-        Some(
-            Compared::of(Evidence::of(before, after), request)
-                .ok()?
-                .answer(),
-        )
+        Some(Compared::of(Evidence::of(before, after), request).ok()?.answer())
     }
 
     fn planned(&self) -> Option<Answer> {
         let changes = plan::parse_changes(r#"{"restart":"all"}"#, self.volume.accepted()?).ok()?;
-        let options = PlanOptions {
-            skips_alternatives: true,
-            ..PlanOptions::default()
-        };
+        let options = PlanOptions { skips_alternatives: true, ..PlanOptions::default() };
         let planned = plan::answered_rollout(
             &self.volume,
             &self.extras,

@@ -29,26 +29,16 @@ impl ConsumerStatus {
     #[must_use]
     pub const fn is_rejoining(&self) -> bool {
         !self.reading
-            && matches!(
-                self.state,
-                State::Stable | State::Rediscovering | State::Rebalancing
-            )
+            && matches!(self.state, State::Stable | State::Rediscovering | State::Rebalancing)
     }
 }
 
 pub fn consumers(simulation: &Simulation) -> ByGroup {
-    let consumers = simulation
-        .clients()
-        .iter()
-        .map(|(_, consumer)| (&consumer.settings().group, consumer));
+    let consumers =
+        simulation.clients().iter().map(|(_, consumer)| (&consumer.settings().group, consumer));
     let groups = grouped(consumers).into_iter();
     groups
-        .map(|(group, consumers)| {
-            (
-                group.clone(),
-                of_group(simulation.system(), group, consumers),
-            )
-        })
+        .map(|(group, consumers)| (group.clone(), of_group(simulation.system(), group, consumers)))
         .collect()
 }
 

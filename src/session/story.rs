@@ -47,8 +47,7 @@ impl Session {
     #[must_use]
     pub fn story(&self) -> Story {
         let mut entries = Vec::from_iter(
-            self.listed_actions(0..self.actions().len())
-                .map(|action| self.entry_of(action)),
+            self.listed_actions(0..self.actions().len()).map(|action| self.entry_of(action)),
         );
         entries.dedup();
         let started = entries.partition_point(|entry| entry.start < self.actions_started());
@@ -58,12 +57,10 @@ impl Session {
             let title = Message::new(key).with("count", u64_of(count));
             Some(self.closed(title, nearest?.clone(), 0))
         };
-        let lines = listed
-            .iter()
-            .flat_map(|entry| match self.rolling_restart_of(entry.start) {
-                Some(actions) => self.restart_lines(actions),
-                None => self.action_lines(entry.start, 0),
-            });
+        let lines = listed.iter().flat_map(|entry| match self.rolling_restart_of(entry.start) {
+            Some(actions) => self.restart_lines(actions),
+            None => self.action_lines(entry.start, 0),
+        });
         let earlier = more(keys::STORY_EARLIER, earlier.len(), earlier.last());
         let later = more(keys::STORY_LATER, later.len(), later.first());
         let lines = Vec::from_iter(earlier.into_iter().chain(lines).chain(later));
@@ -87,27 +84,19 @@ impl Session {
     }
 
     fn entry_of(&self, action: usize) -> Range<usize> {
-        self.rolling_restart_of(action)
-            .unwrap_or(action..action + 1)
+        self.rolling_restart_of(action).unwrap_or(action..action + 1)
     }
 
     /// The indexes in `actions`, except for the actions that only populate the cluster or that
     /// record a real client's request.
     pub fn listed_actions(&self, actions: Range<usize>) -> impl Iterator<Item = usize> {
-        let all = self
-            .actions()
-            .iter()
-            .enumerate()
-            .take(actions.end)
-            .skip(actions.start);
+        let all = self.actions().iter().enumerate().take(actions.end).skip(actions.start);
         all.filter(|(_, action)| !action.is_setup() && !action.is_recorded())
             .map(|(index, _)| index)
     }
 
     fn closed(&self, title: Message, actions: Range<usize>, depth: u8) -> StoryLine {
-        let next = self
-            .listed_actions(actions.end..self.actions().len())
-            .next();
+        let next = self.listed_actions(actions.end..self.actions().len()).next();
         StoryLine {
             title,
             system: None,
@@ -127,14 +116,8 @@ impl Session {
         let closed = self.closed(self.label(&action.kind), index..index + 1, depth);
         match self.phases() {
             [first, later @ ..] if first.action == index => {
-                let open = StoryLine {
-                    target: first.position,
-                    is_phase: true,
-                    ..closed
-                };
-                let later = later
-                    .iter()
-                    .filter_map(|phase| self.phase_line(phase, depth + 1));
+                let open = StoryLine { target: first.position, is_phase: true, ..closed };
+                let later = later.iter().filter_map(|phase| self.phase_line(phase, depth + 1));
                 [open].into_iter().chain(later).collect()
             }
             _ => vec![closed],
@@ -173,10 +156,8 @@ impl Session {
             }];
         }
         let mut lines = vec![line];
-        let Some(current) = self
-            .actions_started()
-            .checked_sub(1)
-            .filter(|last| actions.contains(last))
+        let Some(current) =
+            self.actions_started().checked_sub(1).filter(|last| actions.contains(last))
         else {
             return lines;
         };

@@ -53,15 +53,8 @@ impl Session {
             WrittenStep::from(ClusterStep::Shutdown(name(id).as_str().into())).at(STABLE_MS)
         });
         let steps = add.into_iter().chain(consumers.steps).chain(stops);
-        let origin = Origin::new(
-            head(tables, &replicas, consumers.topics).into(),
-            Files::new(),
-        )?;
-        let end = if stopped.is_empty() {
-            STABLE_MS
-        } else {
-            STABLE_MS + 5_000
-        };
+        let origin = Origin::new(head(tables, &replicas, consumers.topics).into(), Files::new())?;
+        let end = if stopped.is_empty() { STABLE_MS } else { STABLE_MS + 5_000 };
         Job::opening(EditHistory::new(origin.with_steps(steps.collect()), end))
     }
 }
@@ -81,25 +74,15 @@ fn head(tables: &Tables, replicas: &Replicas, mut topics: BTreeMap<String, u32>)
     let count = tables.partition_count().get();
     let rows = tables.partitions().iter().filter(|row| row.index < count);
     let reported = tables.groups.keys().filter_map(|id| {
-        Some((
-            partition_for(id, tables.partition_count()),
-            tables.coordinator(id)?,
-        ))
+        Some((partition_for(id, tables.partition_count()), tables.coordinator(id)?))
     });
     let described = rows
         .clone()
         .filter_map(|row| Some((row.index, row.leader.or(row.replicas.first().copied())?)));
-    let leaders: Value = reported
-        .chain(described)
-        .map(|(index, id)| (index.to_string(), name(&id)))
-        .collect();
+    let leaders: Value =
+        reported.chain(described).map(|(index, id)| (index.to_string(), name(&id))).collect();
     let replicas: Value = rows
-        .map(|row| {
-            (
-                row.index.to_string(),
-                Vec::from_iter(row.replicas.iter().map(name)),
-            )
-        })
+        .map(|row| (row.index.to_string(), Vec::from_iter(row.replicas.iter().map(name))))
         .collect();
     json!({
         "flavor": "kafka",
@@ -144,10 +127,8 @@ impl Consumers {
         let mut members = group.members().into_iter();
         for _ in 0..count {
             *number += 1;
-            settings.instance = members
-                .next()
-                .and_then(|member| member.instance_id)
-                .map(Into::into);
+            settings.instance =
+                members.next().and_then(|member| member.instance_id).map(Into::into);
             let start = WrittenStep::from(Start::new(&numbered(&prefix, *number), &settings));
             self.steps.push(reordered(start.at(0), &["at", "topics"]));
         }

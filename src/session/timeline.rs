@@ -50,11 +50,7 @@ impl Position {
     }
 
     pub(super) const fn new(stop: usize, now: Millis) -> Self {
-        Self {
-            stop,
-            now,
-            remaining: Reverse(0),
-        }
+        Self { stop, now, remaining: Reverse(0) }
     }
 }
 
@@ -82,10 +78,7 @@ impl Timeline {
         while stop.advance(runs, &ends) {
             stops.push(stop);
         }
-        let mut timeline = Self {
-            stops,
-            ..Self::default()
-        };
+        let mut timeline = Self { stops, ..Self::default() };
         timeline.baselines = baselines(script, runs, &timeline);
         timeline.phases = phase::all(script, runs, &timeline).into();
         timeline
@@ -133,10 +126,7 @@ impl Stop {
             (frames < *limit).then_some(next.at)
         };
         let times = runs.iter().zip(limits).zip(self.frames);
-        let Some(at) = times
-            .filter_map(|(run, frames)| next_time(run, frames))
-            .min()
-        else {
+        let Some(at) = times.filter_map(|(run, frames)| next_time(run, frames)).min() else {
             return false;
         };
         for (run, frames) in runs.iter().zip(limits).zip(&mut self.frames) {

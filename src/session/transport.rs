@@ -70,8 +70,7 @@ impl Session {
             let first = self.timeline.baseline(self.actions().len());
             self.move_to(if is_edit {
                 self.settled_after(
-                    self.rolling_restart_of(first)
-                        .map_or(first, |actions| actions.start),
+                    self.rolling_restart_of(first).map_or(first, |actions| actions.start),
                 )
             } else {
                 Position::default()
@@ -90,10 +89,9 @@ impl Session {
     /// Pauses at a time, after this many of the actions at exactly that time.
     pub fn seek_within(&mut self, at: Millis, actions: Option<usize>) {
         let earlier = self.actions().partition_point(|action| action.at < at);
-        self.seek(self.position_at(
-            actions.map_or(usize::MAX, |count| earlier.saturating_add(count)),
-            at,
-        ));
+        self.seek(
+            self.position_at(actions.map_or(usize::MAX, |count| earlier.saturating_add(count)), at),
+        );
     }
 
     /// Stops playing.
@@ -195,11 +193,7 @@ impl Session {
         let earlier = |session: &Self| session.actions().partition_point(|action| action.at < now);
         let started_now = leader.actions_started().saturating_sub(earlier(leader));
         let position = self.position_at(earlier(self) + started_now, now);
-        if leader.is_playing() {
-            self.move_to(position)
-        } else {
-            self.seek(position)
-        }
+        if leader.is_playing() { self.move_to(position) } else { self.seek(position) }
     }
 
     /// Skips the rest of an edit or a slide that is still playing by itself.
@@ -220,10 +214,7 @@ impl Session {
         if self.is_at_end() {
             Destination::END
         } else {
-            Destination::Latest {
-                actions: self.actions_started(),
-                at: self.now(),
-            }
+            Destination::Latest { actions: self.actions_started(), at: self.now() }
         }
     }
 
@@ -239,19 +230,14 @@ impl Session {
                 // A later version of the model may have other frames. A stop that is no longer at
                 // the stored time gives way to the last one that is.
                 let latest = self.position_at(usize::MAX, position.now);
-                let earlier = self
-                    .timeline
-                    .stops
-                    .partition_point(|stop| stop.at < latest.now);
+                let earlier = self.timeline.stops.partition_point(|stop| stop.at < latest.now);
                 let is_valid = (earlier.saturating_sub(1)..=latest.stop).contains(&position.stop);
                 let stop = if is_valid { position.stop } else { latest.stop };
                 self.seek(Position { stop, ..latest });
             }
             Destination::Play(action) => {
                 self.move_to(self.start_of(action));
-                let end = self
-                    .rolling_restart_of(action)
-                    .map_or(action + 1, |actions| actions.end);
+                let end = self.rolling_restart_of(action).map_or(action + 1, |actions| actions.end);
                 self.play_until(self.settled_after(end), Purpose::Edit);
             }
         }
@@ -264,10 +250,7 @@ impl Session {
     /// The last position, no later than `at`, at which at most `actions` actions have started.
     #[must_use]
     pub fn position_at(&self, actions: usize, at: Millis) -> Position {
-        let next = self
-            .actions()
-            .get(actions)
-            .map_or(self.end(), |action| action.at);
+        let next = self.actions().get(actions).map_or(self.end(), |action| action.at);
         Position::new(self.timeline.last_stop(actions, at), at.min(next))
     }
 

@@ -94,31 +94,20 @@ impl<'a> Trial<'a> {
     /// Simulates the actions before the measured one, until the cluster is at rest.
     pub(super) fn start(&self) -> Result<Job, SessionError> {
         let earlier = self.actions.get(..self.first).unwrap_or_default();
-        let replace = |index| Change::Replace {
-            index,
-            actions: Vec::from_iter(earlier.get(index).cloned()),
-        };
+        let replace =
+            |index| Change::Replace { index, actions: Vec::from_iter(earlier.get(index).cloned()) };
         let mut history = EditHistory::clone(&self.session.history);
         history.push(
             (0..self.actions.len()).rev().map(replace),
             earlier.last().map_or(0, |last| last.at) + self.margin_ms,
         );
-        Ok(Job::new(
-            history,
-            self.session.primary().flavor().into(),
-            None,
-            Destination::END,
-        )?
-        .settling(true))
+        Ok(Job::new(history, self.session.primary().flavor().into(), None, Destination::END)?
+            .settling(true))
     }
 
     /// The first time after the start at which the timers have their initial phase. So it does not matter when the user has acted.
     pub(super) fn time_after(&self, start: &Session) -> Millis {
-        self.started
-            + start
-                .end()
-                .saturating_sub(self.started)
-                .next_multiple_of(CYCLE_MS)
+        self.started + start.end().saturating_sub(self.started).next_multiple_of(CYCLE_MS)
     }
 
     /// Branches from the start, with the measured actions from `at` on.
@@ -134,10 +123,7 @@ impl<'a> Trial<'a> {
         );
         let mut history = EditHistory::clone(&start.history);
         history.push(
-            [Change::Insert {
-                index: self.first,
-                actions,
-            }],
+            [Change::Insert { index: self.first, actions }],
             shifted(self.session.end()) + self.margin_ms,
         );
         Ok(Job::new(history, start.systems(), Some(start), Destination::END)?.settling(true))
@@ -181,12 +167,7 @@ impl Session {
             false => step.clone(),
         };
         let mut changes = varied_starts(self.actions(), &vary);
-        changes.retain(|change| {
-            change
-                .actions()
-                .iter()
-                .any(|new| !self.actions().contains(new))
-        });
+        changes.retain(|change| change.actions().iter().any(|new| !self.actions().contains(new)));
         let mut history = EditHistory::clone(&self.history);
         history.push(changes, self.end() + self.takeovers_ms(group, ms));
         Job::new(history, self.systems(), Some(self), Destination::END)
@@ -199,10 +180,7 @@ impl Session {
     }
 
     pub(super) fn poll_variation_percent(&self, group: &str) -> u32 {
-        self.starts(group)
-            .map(poll_variation_percent)
-            .max()
-            .unwrap_or_default()
+        self.starts(group).map(poll_variation_percent).max().unwrap_or_default()
     }
 
     /// Two rounds in which each partition is taken over in `ms`.
@@ -219,19 +197,13 @@ impl Session {
 
     /// The first action of the last answer, or of the earlier ones from which the group had not recovered by then. It is not below `least`.
     fn first_measured(&self, group: &str, least: usize) -> usize {
-        let last = self
-            .actions()
-            .iter()
-            .rposition(|action| action.kind.appears_in_summary());
+        let last = self.actions().iter().rposition(|action| action.kind.appears_in_summary());
         let mut ended = self.clone();
         ended.seek_action(last.map_or(0, |last| last + 1));
         let finds_rest = |action: &usize| {
             let [frames, _] = self.timeline.frames_before(*action);
             rest::is_stable(&self.primary().playback.frame_state(frames, None), group)
         };
-        (least..=ended.first_answered())
-            .rev()
-            .find(finds_rest)
-            .unwrap_or(least)
+        (least..=ended.first_answered()).rev().find(finds_rest).unwrap_or(least)
     }
 }

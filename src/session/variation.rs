@@ -25,10 +25,8 @@ impl Session {
         let Some(settings) = self.first_settings(group) else {
             return Vec::new();
         };
-        let is_cooperative = settings
-            .assignors
-            .iter()
-            .all(|assignor| *assignor == Assignor::CooperativeSticky);
+        let is_cooperative =
+            settings.assignors.iter().all(|assignor| *assignor == Assignor::CooperativeSticky);
         let current = match (settings.group_protocol, is_cooperative) {
             (GroupProtocol::Consumer, _) => RebalanceProtocol::Consumer,
             (GroupProtocol::Classic, true) => RebalanceProtocol::Cooperative,
@@ -38,19 +36,13 @@ impl Session {
         let others = RebalanceProtocol::ALL
             .into_iter()
             .filter(|other| *other != current && (is_kafka || other.assignor().is_some()));
-        [current]
-            .into_iter()
-            .chain(others)
-            .map(Variation::Protocol)
-            .collect()
+        [current].into_iter().chain(others).map(Variation::Protocol).collect()
     }
 
     /// The membership of a group's first consumer, and then the other one.
     #[must_use]
     pub fn membership_variations(&self, group: Option<&str>) -> Vec<Variation> {
-        let is_static = self
-            .first_settings(group)
-            .map(|settings| settings.instance.is_some());
+        let is_static = self.first_settings(group).map(|settings| settings.instance.is_some());
         is_static
             .into_iter()
             .flat_map(|current| [current, !current])
@@ -73,12 +65,7 @@ impl Session {
             Variation::RealRules => real_rules(),
             _ => varied_starts(self.actions(), &|step| varied(step, variation)),
         };
-        self.replay(
-            changes,
-            self.end(),
-            self.primary().flavor().into(),
-            &self.as_branch(),
-        )
+        self.replay(changes, self.end(), self.primary().flavor().into(), &self.as_branch())
     }
 
     /// Continues the session up to `end`, so that compared runs end together.
@@ -91,20 +78,11 @@ impl Session {
     /// The group whose consumers are compared: the selected one, that of the last action, or the first that has any.
     #[must_use]
     pub fn compared_group(&self, selected: Option<&Arc<str>>) -> Option<Arc<str>> {
-        let last = self
-            .timeline
-            .phases
-            .last()
-            .and_then(|phase| phase.group.as_ref());
+        let last = self.timeline.phases.last().and_then(|phase| phase.group.as_ref());
         let usual = self.primary().scene().usual_group().map(|group| &group.id);
         let mut groups = [selected, last, usual].into_iter().flatten();
         let settings = groups.find_map(|group| self.first_settings(Some(group)));
-        Some(
-            settings
-                .or_else(|| self.first_settings(None))?
-                .group
-                .clone(),
-        )
+        Some(settings.or_else(|| self.first_settings(None))?.group.clone())
     }
 
     /// Moves to the time of another session. When that one is at its end, so is this one.
@@ -125,25 +103,17 @@ impl Session {
 
 pub(super) fn real_rules() -> Vec<Change> {
     let real = |id: &str| {
-        Some(Change::Rule {
-            rule: id.to_owned(),
-            variant: Rules::default().get(id)?.to_owned(),
-        })
+        Some(Change::Rule { rule: id.to_owned(), variant: Rules::default().get(id)?.to_owned() })
     };
     all_rules().filter_map(|rule| real(rule.id)).collect()
 }
 
 pub(super) fn varied_starts(actions: &[Arc<Action>], vary: &dyn Fn(&Json) -> Json) -> Vec<Change> {
-    let starting = actions
-        .iter()
-        .enumerate()
-        .filter(|(_, action)| action.steps.iter().any(is_start));
+    let starting =
+        actions.iter().enumerate().filter(|(_, action)| action.steps.iter().any(is_start));
     let replace = |(index, action): (usize, &Arc<Action>)| {
         let steps: Vec<_> = action.steps.iter().map(vary).collect();
-        Change::Replace {
-            index,
-            actions: vec![Action::new(action.at, &steps, action.is_edit)],
-        }
+        Change::Replace { index, actions: vec![Action::new(action.at, &steps, action.is_edit)] }
     };
     starting.map(replace).collect()
 }
@@ -157,21 +127,14 @@ pub(super) fn varied(step: &Json, variation: Variation) -> Json {
                 set(classic, "assignor", assignor.as_str())
             }
             None => {
-                let classic_only = [
-                    "assignor",
-                    "groupProtocol",
-                    "sessionTimeoutMs",
-                    "heartbeatIntervalMs",
-                ];
+                let classic_only =
+                    ["assignor", "groupProtocol", "sessionTimeoutMs", "heartbeatIntervalMs"];
                 set(without(step, &classic_only), "groupProtocol", "consumer")
             }
         },
         Variation::StaticMembers(is_static) if is_start(step) => {
             let dynamic = without(step, &["groupInstanceId"]);
-            match text_of(step, "groupInstanceId")
-                .or(text_of(step, "id"))
-                .filter(|_| is_static)
-            {
+            match text_of(step, "groupInstanceId").or(text_of(step, "id")).filter(|_| is_static) {
                 Some(id) => set(dynamic, "groupInstanceId", id),
                 None => dynamic,
             }

@@ -77,10 +77,7 @@ impl Session {
             let file = without(&merged(self.file()?, &other.scenario), &removed);
             let file = scenario::checked(&file, ParseOptions::default())?;
             let end = file.steps.last().map_or(0, |step| step.at).max(self.end());
-            (
-                Self::history_of(&file, Some(end), None)?.0,
-                file.head.flavor,
-            )
+            (Self::history_of(&file, Some(end), None)?.0, file.head.flavor)
         };
         let end = history.script().end;
         let variants = other.rules.iter().flat_map(|rules| {
@@ -93,20 +90,14 @@ impl Session {
         let protocol = RebalanceProtocol::ALL
             .into_iter()
             .find(|protocol| other.protocol.as_deref() == Some(protocol.into()));
-        let variations = [
-            protocol.map(Variation::Protocol),
-            other.is_static.map(Variation::StaticMembers),
-        ];
+        let variations =
+            [protocol.map(Variation::Protocol), other.is_static.map(Variation::StaticMembers)];
         let starts = varied_starts(&history.script().actions, &|step| {
             let step = variations
                 .iter()
                 .flatten()
                 .fold(step.clone(), |step, variation| varied(&step, *variation));
-            if is_start(&step) {
-                merged(step, &other.consumers)
-            } else {
-                step
-            }
+            if is_start(&step) { merged(step, &other.consumers) } else { step }
         });
         if !other.consumers.is_empty() {
             let first = starts
@@ -114,15 +105,10 @@ impl Session {
                 .flat_map(Change::actions)
                 .flat_map(|action| &action.steps)
                 .find(|step| is_start(step));
-            first
-                .map(|step| StepParser::new(&history.origin.head).parse(step))
-                .transpose()?;
+            first.map(|step| StepParser::new(&history.origin.head).parse(step)).transpose()?;
         }
         history.push(variants.chain(starts), end);
-        let settles = self
-            .actions()
-            .last()
-            .is_some_and(|last| last.is_edit && last.kind.settles());
+        let settles = self.actions().last().is_some_and(|last| last.is_edit && last.kind.settles());
         let flavor = other.flavor.unwrap_or(flavor);
         // A session of both systems has simulated the other one already.
         let earlier =
@@ -139,11 +125,7 @@ impl Session {
             let others = config.map(|config| to_serde(without(config, &TIMERS)));
             scenario.insert("config".to_owned(), others.unwrap_or_default());
         }
-        Comparison {
-            rules: Some([].into()),
-            scenario,
-            ..Comparison::default()
-        }
+        Comparison { rules: Some([].into()), scenario, ..Comparison::default() }
     }
 
     /// The comparison that repeats a branch: the fields in which its scenario differs from this one.
@@ -153,19 +135,14 @@ impl Session {
     pub fn comparison_with(&self, branch: &Self) -> Result<Comparison, SessionError> {
         let (original, other) = (to_serde(self.file()?), to_serde(branch.file()?));
         let fields = [&original, &other].into_iter().filter_map(Value::as_object);
-        let changed = fields
-            .flat_map(Map::keys)
-            .filter(|key| original.get(key) != other.get(key));
+        let changed = fields.flat_map(Map::keys).filter(|key| original.get(key) != other.get(key));
         let value = |key: &String| (key.clone(), other.get(key).cloned().unwrap_or_default());
         let fields = Map::from_iter(changed.map(value));
         let slides = (self.presented_actions().count() + 2).min(STEPS_MAX);
         if bytes_of(&fields) * slides * COMPARED_MAX > COPIES_BYTES_MAX {
             return Err(Message::new(keys::WALKTHROUGH_BRANCH_TOO_LARGE).into());
         }
-        Ok(Comparison {
-            scenario: fields,
-            ..Comparison::default()
-        })
+        Ok(Comparison { scenario: fields, ..Comparison::default() })
     }
 
     /// Whether an answer's expectation holds. Without a time, it is checked after the last action.
@@ -184,31 +161,16 @@ impl Session {
     pub fn with_answer(&self, answer: &Answer) -> Result<Scenario, SessionError> {
         let mut fields = answer.expect.as_object().into_iter().flat_map(Map::keys);
         if !fields.any(|field| field.starts_with("expect")) {
-            return Err(SessionError(Message::new(
-                keys::WALKTHROUGH_NOT_EXPECTATION,
-            )));
+            return Err(SessionError(Message::new(keys::WALKTHROUGH_NOT_EXPECTATION)));
         }
         let expectation = Json::from(answer.expect.clone());
         let last = self.actions().last().map_or(0, |action| action.at);
-        let at = expectation
-            .get("at")
-            .map_or(last, |_| time_of(&expectation));
+        let at = expectation.get("at").map_or(last, |_| time_of(&expectation));
         let file = self.file()?;
-        let steps = file
-            .get("steps")
-            .and_then(Json::as_array)
-            .unwrap_or_default();
-        let steps = array(
-            steps
-                .iter()
-                .filter(|step| time_of(step) <= at)
-                .cloned()
-                .chain([expectation]),
-        );
-        Ok(scenario::checked(
-            &with(file, "steps", steps),
-            ParseOptions::default(),
-        )?)
+        let steps = file.get("steps").and_then(Json::as_array).unwrap_or_default();
+        let steps =
+            array(steps.iter().filter(|step| time_of(step) <= at).cloned().chain([expectation]));
+        Ok(scenario::checked(&with(file, "steps", steps), ParseOptions::default())?)
     }
 
     /// Without the walkthrough, whose comparisons can exceed the size of a file.
@@ -232,11 +194,8 @@ impl Session {
         let mut position = self.as_branch();
         counts.take(STEPS_MAX).map(move |count| {
             position.seek_action(count);
-            let step = if count > opening {
-                position.step_of_action()
-            } else {
-                position.step_here()
-            };
+            let step =
+                if count > opening { position.step_of_action() } else { position.step_here() };
             (step, position.clone())
         })
     }
@@ -244,15 +203,12 @@ impl Session {
     /// The number of first actions that only populate the cluster.
     fn opening(&self, may_populate: &dyn Fn(&Action) -> bool) -> usize {
         let start = self.actions().first().map_or(0, |action| action.at);
-        let first = self
-            .actions()
-            .iter()
-            .take_while(|action| match action.kind {
-                ActionKind::AddGroups(_) | ActionKind::AddConsumers { .. } => {
-                    action.at == start && may_populate(action)
-                }
-                _ => !action.kind.appears_in_summary(),
-            });
+        let first = self.actions().iter().take_while(|action| match action.kind {
+            ActionKind::AddGroups(_) | ActionKind::AddConsumers { .. } => {
+                action.at == start && may_populate(action)
+            }
+            _ => !action.kind.appears_in_summary(),
+        });
         first.count()
     }
 
@@ -288,22 +244,13 @@ impl Session {
             let phases = if index == 0 { &[] } else { end.phases() };
             if let Some(first) = phases.first() {
                 let scene = end.primary().scene();
-                let group = first
-                    .group
-                    .as_deref()
-                    .filter(|id| scene.group(id).is_some());
+                let group = first.group.as_deref().filter(|id| scene.group(id).is_some());
                 last.group = group.map(str::to_owned).or(last.group);
             }
-            let is_in_primary = |phase: &Phase| {
-                phase
-                    .flavor
-                    .is_none_or(|flavor| flavor == end.primary().flavor())
-            };
+            let is_in_primary =
+                |phase: &Phase| phase.flavor.is_none_or(|flavor| flavor == end.primary().flavor());
             let mut shown = Vec::from_iter(
-                phases
-                    .iter()
-                    .enumerate()
-                    .filter(|(_, phase)| is_short && is_in_primary(phase)),
+                phases.iter().enumerate().filter(|(_, phase)| is_short && is_in_primary(phase)),
             );
             shown.pop();
             let steps = shown.into_iter().map(|(index, phase)| {
@@ -312,15 +259,7 @@ impl Session {
                 let exists = |id: &String| session.primary().scene().group(id).is_some();
                 let group = last.group.clone().filter(exists);
                 let figure = group.as_ref().map_or(FigureKind::Cluster, |_| last.figure);
-                (
-                    Step {
-                        phase: Some(phase.kind),
-                        figure,
-                        group,
-                        ..session.step_here()
-                    },
-                    session,
-                )
+                (Step { phase: Some(phase.kind), figure, group, ..session.step_here() }, session)
             });
             let mut steps = Vec::from_iter(steps);
             steps.push((last, end));
@@ -336,11 +275,8 @@ impl Session {
         );
         // One instant can have several phases of a kind. The caption then tells which one is meant.
         let is_named = |phase: &Phase| names_phase(self, step, phase);
-        let is_in_primary = |phase: &Phase| {
-            phase
-                .flavor
-                .is_none_or(|flavor| flavor == self.primary().flavor())
-        };
+        let is_in_primary =
+            |phase: &Phase| phase.flavor.is_none_or(|flavor| flavor == self.primary().flavor());
         let phases = self.phases().iter().enumerate();
         let same =
             phases.filter(|(_, phase)| (Some(phase.kind), phase.at) == (step.phase, self.now()));
@@ -357,12 +293,7 @@ impl Session {
         let now = self.now();
         let earlier = self.actions().partition_point(|action| action.at < now);
         let actions = Some(self.actions_started().saturating_sub(earlier));
-        Step {
-            at: Some(now),
-            actions,
-            memory: self.is_manual(),
-            ..Step::default()
-        }
+        Step { at: Some(now), actions, memory: self.is_manual(), ..Step::default() }
     }
 
     /// The group that the last action names, and whether the action is about its consumers.
@@ -382,9 +313,7 @@ impl Session {
 }
 
 fn merged(object: Json, fields: &Map<String, Value>) -> Json {
-    fields.iter().fold(object, |object, (key, value)| {
-        with(object, key, value.clone().into())
-    })
+    fields.iter().fold(object, |object, (key, value)| with(object, key, value.clone().into()))
 }
 
 /// Whether the caption of a step quotes a phase. A stored step has only the time and the kind of

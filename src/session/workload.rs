@@ -33,24 +33,11 @@ pub(super) fn with_rates(action: &Arc<Action>, workload: Workload) -> Arc<Action
         return action.clone();
     }
     let rated = |step: &Json| {
-        let produced = with(
-            step.clone(),
-            "producedPerSecond",
-            json!(workload.produced).into(),
-        );
-        with(
-            produced,
-            "recordsPerSecond",
-            json!(workload.processed).into(),
-        )
+        let produced = with(step.clone(), "producedPerSecond", json!(workload.produced).into());
+        with(produced, "recordsPerSecond", json!(workload.processed).into())
     };
-    let steps = action.steps.iter().map(|step| {
-        if has_rates(step) {
-            rated(step)
-        } else {
-            step.clone()
-        }
-    });
+    let steps =
+        action.steps.iter().map(|step| if has_rates(step) { rated(step) } else { step.clone() });
     Action::new(action.at, &Vec::from_iter(steps), action.is_edit)
 }
 
@@ -63,10 +50,7 @@ impl Session {
         clients.find_map(|(_, consumer)| {
             let settings = consumer.settings();
             let produced = settings.produced_per_second?;
-            Some(Workload {
-                produced,
-                processed: settings.records_per_second,
-            })
+            Some(Workload { produced, processed: settings.records_per_second })
         })
     }
 

@@ -34,20 +34,12 @@ pub struct Counterexample {
 impl Searched {
     #[must_use]
     pub fn of_offsets(search: &OffsetsSearch, design: Rules) -> Self {
-        Self {
-            report: search.report(),
-            design,
-            orders: search.orders(),
-        }
+        Self { report: search.report(), design, orders: search.orders() }
     }
 
     #[must_use]
     pub const fn of_ownership(report: Report, design: Rules) -> Self {
-        Self {
-            report,
-            design,
-            orders: BTreeMap::new(),
-        }
+        Self { report, design, orders: BTreeMap::new() }
     }
 
     /// The verdict on a guarantee, if the search has broken it.
@@ -70,9 +62,7 @@ impl Searched {
         let changed = other.filter(|_| self.design.is_kaas()).unwrap_or(self);
         let baseline = self.design.released();
         let sequence = match self.orders.get(id) {
-            Some(order) => order
-                .beside(baseline, changed.design, &Names::default())
-                .ok(),
+            Some(order) => order.beside(baseline, changed.design, &Names::default()).ok(),
             None => {
                 // Only a search can tell that the same events keep the guarantee under another design.
                 let keeping = other.filter(|other| !other.breaks(id));
@@ -82,10 +72,7 @@ impl Searched {
                 ownership(verdict, &runs)
             }
         };
-        Some(Counterexample {
-            verdict: verdict.clone(),
-            sequence,
-        })
+        Some(Counterexample { verdict: verdict.clone(), sequence })
     }
 }
 
@@ -103,14 +90,9 @@ impl<'s> Trade<'s> {
         kaas: impl IntoIterator<Item = &'s Searched>,
     ) -> Self {
         let all = own.into_iter().zip(kaas).flat_map(|(own, kaas)| {
-            own.report
-                .verdicts
-                .iter()
-                .map(move |verdict| (verdict, [own, kaas]))
+            own.report.verdicts.iter().map(move |verdict| (verdict, [own, kaas]))
         });
-        Self {
-            guarantees: all.collect(),
-        }
+        Self { guarantees: all.collect() }
     }
 
     /// The ids of the guarantees that the design and kaas break or keep in this way.
@@ -135,17 +117,13 @@ impl<'s> Trade<'s> {
 
     #[must_use]
     pub fn conclusion(&self, design: Rules, depth: u32) -> Message {
-        Message::new(if design.is_kaas() {
-            keys::TRADE_OF_KAAS
-        } else {
-            keys::TRADE
-        })
-        .with("version", design.version.as_str())
-        .with("depth", depth)
-        .with("repaired", u64_of(self.repaired().len()))
-        .with("broken", u64_of(self.broken().len()))
-        .with("both", u64_of(self.ids([true; 2]).len()))
-        .with("count", u64_of(self.guarantees.len()))
+        Message::new(if design.is_kaas() { keys::TRADE_OF_KAAS } else { keys::TRADE })
+            .with("version", design.version.as_str())
+            .with("depth", depth)
+            .with("repaired", u64_of(self.repaired().len()))
+            .with("broken", u64_of(self.broken().len()))
+            .with("both", u64_of(self.ids([true; 2]).len()))
+            .with("count", u64_of(self.guarantees.len()))
     }
 
     /// Each counterexample that can be drawn, below its guarantee. Those in which the designs differ come first.
@@ -153,10 +131,8 @@ impl<'s> Trade<'s> {
     pub fn sequences(&self) -> Vec<(Message, Sequence)> {
         let ids = [self.broken(), self.repaired(), self.ids([true; 2])].concat();
         let drawn = ids.into_iter().filter_map(|id| {
-            let (verdict, [own, kaas]) = self
-                .guarantees
-                .iter()
-                .find(|(verdict, _)| verdict.invariant == id)?;
+            let (verdict, [own, kaas]) =
+                self.guarantees.iter().find(|(verdict, _)| verdict.invariant == id)?;
             let found = own
                 .counterexample(id, Some(kaas))
                 .or_else(|| kaas.counterexample(id, Some(own)))?;
@@ -174,47 +150,28 @@ fn ownership(verdict: &Verdict, runs: &[(Rules, bool)]) -> Option<Sequence> {
     };
     let original = scenario::checked(&file, ParseOptions::default()).ok()?;
     let states = clusters(&original, verdict.steps.len())?;
-    let asked = original
-        .steps
-        .iter()
-        .rev()
-        .find_map(|step| match &step.action {
-            Action::Expect(expectation) => match &expectation.query {
-                StateQuery::Owner { id: group, .. } | StateQuery::Entry { group } => {
-                    Some(group.clone())
-                }
-                _ => None,
-            },
+    let asked = original.steps.iter().rev().find_map(|step| match &step.action {
+        Action::Expect(expectation) => match &expectation.query {
+            StateQuery::Owner { id: group, .. } | StateQuery::Entry { group } => {
+                Some(group.clone())
+            }
             _ => None,
-        });
-    let known = states
-        .iter()
-        .find_map(|cluster| Some(cluster.group_ids().first()?.to_string()));
+        },
+        _ => None,
+    });
+    let known = states.iter().find_map(|cluster| Some(cluster.group_ids().first()?.to_string()));
     let (group, brokers) = (asked.or(known)?, states.first()?.live());
     let run = |&(design, is_broken): &(Rules, bool)| {
         let states = clusters(&under(design)?, verdict.steps.len())?;
         let lanes = |cluster: &Arc<Cluster>| {
-            let own = brokers
-                .iter()
-                .map(|broker| broker_cell(cluster, broker, &group));
+            let own = brokers.iter().map(|broker| broker_cell(cluster, broker, &group));
             Vec::from_iter([file_cell(cluster, &group)].into_iter().chain(own))
         };
-        let result = if is_broken {
-            keys::SEQUENCE_BROKEN
-        } else {
-            keys::SEQUENCE_HOLDS
-        };
+        let result = if is_broken { keys::SEQUENCE_BROKEN } else { keys::SEQUENCE_HOLDS };
         let rows = changes(&Vec::from_iter(states.iter().map(lanes)));
-        Some(Run {
-            design,
-            rows,
-            result: result.into(),
-            is_broken,
-        })
+        Some(Run { design, rows, result: result.into(), is_broken })
     };
-    let names = ["assignment.json"]
-        .into_iter()
-        .chain(brokers.iter().map(|id| &**id));
+    let names = ["assignment.json"].into_iter().chain(brokers.iter().map(|id| &**id));
     let lane = |name: &str| Lane {
         kind: LaneKind::State,
         title: Message::new(keys::SEQUENCE_NAME).with("name", name),
@@ -222,10 +179,7 @@ fn ownership(verdict: &Verdict, runs: &[(Rules, bool)]) -> Option<Sequence> {
     let start = Message::new(keys::SEQUENCE_OWNERSHIP_START).with("group", group.as_str());
     Some(Sequence {
         lanes: names.map(lane).collect(),
-        sentences: [start]
-            .into_iter()
-            .chain(verdict.steps.iter().cloned())
-            .collect(),
+        sentences: [start].into_iter().chain(verdict.steps.iter().cloned()).collect(),
         runs: runs.iter().map(run).collect::<Option<_>>()?,
     })
 }
@@ -234,11 +188,8 @@ fn ownership(verdict: &Verdict, runs: &[(Rules, bool)]) -> Option<Sequence> {
 fn clusters(scenario: &Scenario, events: usize) -> Option<Vec<Arc<Cluster>>> {
     let mut simulation = scenario.start(None).ok()?;
     let mut all = vec![simulation.system().kaas().ok()?.clone()];
-    let mut steps = scenario
-        .steps
-        .iter()
-        .filter(|step| !matches!(step.action, Action::Expect(_)))
-        .peekable();
+    let mut steps =
+        scenario.steps.iter().filter(|step| !matches!(step.action, Action::Expect(_))).peekable();
     for event in 0..events {
         let at = u64_of(event) * EVENT_MS;
         simulation.advance_to(at).ok()?;
@@ -276,10 +227,7 @@ fn file_cell(cluster: &Cluster, group: &str) -> Cell {
     let pin =
         Message::new(keys::SEQUENCE_PINNED).with("broker", view.entry(group).unwrap_or("none"));
     Cell::Words(
-        vec![
-            Message::new(keys::SEQUENCE_VERSION).with("version", version),
-            pin,
-        ],
+        vec![Message::new(keys::SEQUENCE_VERSION).with("version", version), pin],
         Emphasis::None,
     )
 }

@@ -160,18 +160,12 @@ impl Matrix {
                 Progress::NotRun => (None, None),
                 Progress::Running(states) => (Some(states), None),
                 Progress::Stopped(report) => (Some(report.states), None),
-                Progress::Finished(report) => (
-                    Some(report.states),
-                    Some(report.levels.len().saturating_sub(1)),
-                ),
+                Progress::Finished(report) => {
+                    (Some(report.states), Some(report.levels.len().saturating_sub(1)))
+                }
             };
             let is_chosen = *design == subject.noticed(chosen);
-            Column {
-                design: *design,
-                is_chosen,
-                states,
-                depth,
-            }
+            Column { design: *design, is_chosen, states, depth }
         };
         let row = |(id, sentence): (&'static str, Message)| {
             let cell = |design: &Rules| {
@@ -191,11 +185,7 @@ impl Matrix {
             rows.sort_by_key(|row| row.cells.first() != Some(&Cell::Broken));
         }
         let columns = designs.iter().map(column).collect();
-        Self {
-            subject,
-            columns,
-            rows,
-        }
+        Self { subject, columns, rows }
     }
 
     /// Only the columns of kaas and of the chosen design.
@@ -252,10 +242,7 @@ impl Matrix {
             .with("other", other)
             .with("hold", u64_of(holding(&broken)))
             .with("count", u64_of(broken.len()));
-        Some(
-            text.with("states", kaas.states?)
-                .with("depth", u64_of(kaas.depth?)),
-        )
+        Some(text.with("states", kaas.states?).with("depth", u64_of(kaas.depth?)))
     }
 }
 
@@ -277,8 +264,5 @@ pub fn conclusion(matrices: &[Matrix]) -> Option<Message> {
         false => Message::new(keys::MATRIX_KAAS).with("count", u64_of(pairs.len())),
     };
     let version = matrices.first()?.columns.first()?.design.version;
-    Some(
-        text.with("version", version.as_str())
-            .with("broken", repaired + both),
-    )
+    Some(text.with("version", version.as_str()).with("broken", repaired + both))
 }

@@ -47,10 +47,7 @@ impl Subject {
     pub fn guarantees(self) -> Vec<(&'static str, Message)> {
         match self {
             Self::Offsets => Guarantee::ALL.map(|own| (own.id(), own.sentence())).into(),
-            Self::Ownership => INVARIANTS
-                .iter()
-                .map(|own| (own.id, own.sentence()))
-                .collect(),
+            Self::Ownership => INVARIANTS.iter().map(|own| (own.id, own.sentence())).collect(),
         }
     }
 

@@ -112,15 +112,10 @@ impl Sequence {
     pub fn told(&self, row: &Row) -> Vec<Message> {
         let lane =
             |index: usize| Vec::from_iter(self.lanes.get(index).map(|own| own.title.clone()));
-        let is_file = |index: usize| {
-            self.lanes
-                .get(index)
-                .is_some_and(|own| own.kind == LaneKind::File)
-        };
+        let is_file =
+            |index: usize| self.lanes.get(index).is_some_and(|own| own.kind == LaneKind::File);
         let arrows = row.arrows.iter().filter_map(|arrow| match arrow {
-            Arrow {
-                is_refused: true, ..
-            } => Some(keys::SEQUENCE_TOLD_REFUSED.into()),
+            Arrow { is_refused: true, .. } => Some(keys::SEQUENCE_TOLD_REFUSED.into()),
             Arrow { from, .. } if is_file(*from) => Some(keys::SEQUENCE_TOLD_READ.into()),
             _ => None,
         });

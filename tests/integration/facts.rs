@@ -23,11 +23,7 @@ fn matches(roots: &[&str], pattern: &str) -> Vec<(String, String)> {
             if skipped.is_match(name) {
                 continue;
             }
-            for line in unit_tests
-                .replace_all(&read(&file), "")
-                .lines()
-                .map(str::trim)
-            {
+            for line in unit_tests.replace_all(&read(&file), "").lines().map(str::trim) {
                 if !line.starts_with("//") && pattern.is_match(line) {
                     found.push((name.to_owned(), line.to_owned()));
                 }
@@ -40,10 +36,7 @@ fn matches(roots: &[&str], pattern: &str) -> Vec<(String, String)> {
 
 /// The file of each match.
 fn files(pattern: &str) -> Vec<String> {
-    matches(&CRATES, pattern)
-        .into_iter()
-        .map(|(file, _)| file)
-        .collect()
+    matches(&CRATES, pattern).into_iter().map(|(file, _)| file).collect()
 }
 
 #[test]
@@ -110,28 +103,16 @@ fn nothing_is_compared_with_a_key() {
 #[test]
 fn the_modules_of_an_answer_import_none_of_their_users() {
     for (module, users) in [
-        (
-            "answer",
-            "ignore|detectors|plan|difference|guard|tables|volume|verdict",
-        ),
-        (
-            "ignore",
-            "detectors|judge|plan|difference|guard|tables|volume|verdict",
-        ),
+        ("answer", "ignore|detectors|plan|difference|guard|tables|volume|verdict"),
+        ("ignore", "detectors|judge|plan|difference|guard|tables|volume|verdict"),
         (
             "registry",
             "evidence|problem|detectors|judge|plan|difference|guard|tables|volume|verdict",
         ),
-        (
-            "evidence",
-            "problem|detectors|judge|plan|difference|guard|verdict",
-        ),
+        ("evidence", "problem|detectors|judge|plan|difference|guard|verdict"),
         ("problem", "detectors|judge|plan|difference|guard|verdict"),
         ("detectors", "judge|plan|difference|guard|verdict"),
-        (
-            "judge",
-            "detectors|plan|difference|guard|tables|volume|verdict",
-        ),
+        ("judge", "detectors|plan|difference|guard|tables|volume|verdict"),
         ("redact", "plan|difference"),
         ("plan", "difference"),
     ] {

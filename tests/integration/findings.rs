@@ -34,11 +34,7 @@ fn the_findings_reference_is_up_to_date() {
         With `fullnameOverride`, write that name for `${RELEASE:?}-kaas`. Creating or deleting a topic can move a few partition leaders.\n\n\
         | Code | Severity | kaas |",
         ["Error.", "Warning.", "Note."],
-        [
-            "Why it matters:",
-            "What to do:",
-            "What to do in kaas 0.3.63 instead:",
-        ],
+        ["Why it matters:", "What to do:", "What to do in kaas 0.3.63 instead:"],
     );
     generated_page(
         "FINDINGS",
@@ -56,11 +52,7 @@ fn the_findings_reference_is_up_to_date() {
         设置了 `fullnameOverride` 时，用该名称代替 `${RELEASE:?}-kaas`。创建或删除主题可能迁移少量分区的 leader。\n\n\
         | 代码 | 严重程度 | kaas |",
         ["错误。", "警告。", "提示。"],
-        [
-            "为何重要：",
-            "处理方法：",
-            "在 kaas 0.3.63 中改用以下方法：",
-        ],
+        ["为何重要：", "处理方法：", "在 kaas 0.3.63 中改用以下方法："],
     );
     generated_page(
         "FINDINGS",

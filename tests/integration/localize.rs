@@ -22,16 +22,10 @@ use crate::samples::volume;
 fn results_for_a_volume() {
     let (healthy, rules) = (volume("healthy"), Rules::default());
     check(analyze(&volume("messy")));
-    check(orrery_analysis::explain::explain(
-        &view_of(&healthy).unwrap(),
-        "search",
-        &rules,
-    ));
+    check(orrery_analysis::explain::explain(&view_of(&healthy).unwrap(), "search", &rules));
     let lone_assignment = Volume::read(vec![File {
         path: "assignment.json".to_owned(),
-        text: volume("mid-rollout")
-            .accepted()
-            .map(|assignment| assignment.to_text()),
+        text: volume("mid-rollout").accepted().map(|assignment| assignment.to_text()),
         ..File::default()
     }]);
     let diff = orrery_analysis::volume::diff::LazyDiff::of(&healthy, &lone_assignment);
@@ -44,10 +38,8 @@ fn results_for_a_volume() {
         how: ShutdownMode::Crash,
         batch: NonZeroU32::MIN,
     };
-    let options = PlanOptions {
-        limits: vec!["moved>1".parse().unwrap()],
-        ..PlanOptions::default()
-    };
+    let options =
+        PlanOptions { limits: vec!["moved>1".parse().unwrap()], ..PlanOptions::default() };
     check(rollout(&start, &[restart], &options).unwrap());
 }
 
@@ -56,26 +48,13 @@ fn results_for_admin_tables() {
     let text = read(&tests().join("cases/kafka-tables/faults/one-replica.txt"));
     let tables = Tables::read([("input", text.as_str())]).unwrap();
     check(tables::analyze(&tables));
-    check(tables::explain(
-        &tables,
-        &Default::default(),
-        "orders",
-        None,
-    ));
+    check(tables::explain(&tables, &Default::default(), "orders", None));
 }
 
 #[test]
 fn results_of_a_search() {
-    let bounds = Bounds {
-        brokers: 3,
-        groups: 1,
-        depth: 3,
-        states: 10_000,
-    };
-    let rules = Rules {
-        divisor: Divisor::AliveCount,
-        ..Rules::default()
-    };
+    let bounds = Bounds { brokers: 3, groups: 1, depth: 3, states: 10_000 };
+    let rules = Rules { divisor: Divisor::AliveCount, ..Rules::default() };
     let mut explorer = Explorer::new(bounds, rules).unwrap();
     explorer.search(bounds.states);
     check(explorer.report());

@@ -23,10 +23,7 @@ fn counts_are_exact_grouped_and_select_plurals() {
     ];
     for (count, expected) in cases {
         let args = [("count", Arg::Count(count))];
-        assert_eq!(
-            messages.format("steps", Locale::English, &args).unwrap(),
-            expected
-        );
+        assert_eq!(messages.format("steps", Locale::English, &args).unwrap(), expected);
     }
 }
 
@@ -66,9 +63,7 @@ fn segments_separate_arguments_and_still_select_on_them() {
         ("count", Arg::Count(2000)),
     ];
     assert_eq!(
-        Translations::new("", source)
-            .segments("card", Locale::Chinese, &args)
-            .unwrap(),
+        Translations::new("", source).segments("card", Locale::Chinese, &args).unwrap(),
         [
             Segment::Argument("排空".to_owned()),
             Segment::Literal("，槽位 1，排空，协调 2,000".to_owned()),
@@ -87,10 +82,7 @@ fn every_rule_has_a_description() {
     for locale in ["en", "zh"] {
         assert_eq!(ids, variables_by_id(locale, "rules").into_keys().collect());
     }
-    assert_eq!(
-        orrery::messages::format(Catalogue::Rules, "none", Locale::Chinese, &[]),
-        None
-    );
+    assert_eq!(orrery::messages::format(Catalogue::Rules, "none", Locale::Chinese, &[]), None);
 }
 
 #[test]
@@ -113,17 +105,8 @@ fn every_message_of_every_crate_is_found_by_its_id() {
 
 #[test]
 fn messages_for_the_page_are_translated() {
-    let not_on_the_page = [
-        "placement-",
-        "request-",
-        "scenario-run-",
-        "scenario-record-",
-    ];
-    for (name, exempt) in [
-        ("findings", &[][..]),
-        ("tables", &[]),
-        ("core", &not_on_the_page),
-    ] {
+    let not_on_the_page = ["placement-", "request-", "scenario-run-", "scenario-record-"];
+    for (name, exempt) in [("findings", &[][..]), ("tables", &[]), ("core", &not_on_the_page)] {
         let chinese = variables_by_id("zh", name);
         let untranslated: Vec<String> = variables_by_id("en", name)
             .into_keys()
@@ -172,10 +155,7 @@ fn invalid_catalogues_fail_the_build() {
     let cases = [
         ("a = x\n .b = y", "message a must have a value and no"),
         ("a =\n .note = y", "message a must have a value and no"),
-        (
-            "a =\n .action = x\n .warning = y",
-            "message a must have a value and no",
-        ),
+        ("a =\n .action = x\n .warning = y", "message a must have a value and no"),
         ("a = x\na = y", "duplicate message a"),
         ("a = x\nb = }", "line 2: "),
     ];
@@ -189,15 +169,8 @@ fn invalid_catalogues_fail_the_build() {
 pub fn variables_by_id(locale: &str, name: &str) -> BTreeMap<String, BTreeSet<String>> {
     let mut all = BTreeMap::new();
     let parts = core_directories().map(|directory| directory.join(format!("{locale}/{name}.ftl")));
-    for (id, variables) in parts
-        .filter(|part| part.exists())
-        .flat_map(|part| variables_in(&part))
-    {
-        assert_eq!(
-            all.insert(id.clone(), variables),
-            None,
-            "two crates have {id}"
-        );
+    for (id, variables) in parts.filter(|part| part.exists()).flat_map(|part| variables_in(&part)) {
+        assert_eq!(all.insert(id.clone(), variables), None, "two crates have {id}");
     }
     assert!(!all.is_empty(), "no crate has {locale}/{name}.ftl");
     all
@@ -216,24 +189,15 @@ fn variables_in(path: &Path) -> BTreeMap<String, BTreeSet<String>> {
     let messages = resource.body.into_iter().filter_map(|entry| match entry {
         Entry::Message(message) => {
             let parts = message.attributes.into_iter().map(|part| part.value);
-            let elements = message
-                .value
-                .into_iter()
-                .chain(parts)
-                .flat_map(|pattern| pattern.elements);
-            Some((
-                message.id.name,
-                Pattern {
-                    elements: elements.collect(),
-                },
-            ))
+            let elements =
+                message.value.into_iter().chain(parts).flat_map(|pattern| pattern.elements);
+            Some((message.id.name, Pattern { elements: elements.collect() }))
         }
         _ => None,
     });
     let patterns = BTreeMap::from_iter(messages);
     let all = patterns.iter();
-    all.map(|(id, pattern)| (id.clone(), variables(pattern, &patterns)))
-        .collect()
+    all.map(|(id, pattern)| (id.clone(), variables(pattern, &patterns))).collect()
 }
 
 /// Includes those of the messages that the pattern refers to, which must be among `others`.
@@ -249,11 +213,7 @@ fn variables(
         let inline = match expression {
             Expression::Inline(inline) => inline,
             Expression::Select { selector, variants } => {
-                names.extend(
-                    variants
-                        .iter()
-                        .flat_map(|variant| variables(&variant.value, others)),
-                );
+                names.extend(variants.iter().flat_map(|variant| variables(&variant.value, others)));
                 selector
             }
         };
@@ -285,9 +245,7 @@ fn chinese_has_one_word_for_an_offset() {
         for path in codegen::catalogues(&directory.join("zh")).unwrap() {
             let text = read(&path);
             assert!(
-                !["偏移", "位移", "位点"]
-                    .iter()
-                    .any(|word| text.contains(word)),
+                !["偏移", "位移", "位点"].iter().any(|word| text.contains(word)),
                 "{}",
                 path.display()
             );
@@ -299,31 +257,20 @@ fn chinese_has_one_word_for_an_offset() {
 fn a_step_has_the_same_parts_in_both_languages_and_one_sentence_as_its_action() {
     let parts = |path: &Path| {
         let resource = fluent_syntax::parser::parse(read(path)).unwrap();
-        BTreeSet::from_iter(resource.body.into_iter().flat_map(|entry| {
-            match entry {
-                Entry::Message(message) => Vec::from_iter(
-                    message
-                        .attributes
-                        .into_iter()
-                        .map(|part| (message.id.name.clone(), part.id.name)),
-                ),
-                _ => Vec::new(),
-            }
+        BTreeSet::from_iter(resource.body.into_iter().flat_map(|entry| match entry {
+            Entry::Message(message) => Vec::from_iter(
+                message.attributes.into_iter().map(|part| (message.id.name.clone(), part.id.name)),
+            ),
+            _ => Vec::new(),
         }))
     };
     let mut count = 0;
     for directory in core_directories() {
         for english in codegen::catalogues(&directory.join("en")).unwrap() {
             let own = parts(&english);
-            assert_eq!(
-                own,
-                parts(&directory.join("zh").join(english.file_name().unwrap()))
-            );
+            assert_eq!(own, parts(&directory.join("zh").join(english.file_name().unwrap())));
             count += own.len();
-            for action in read(&english)
-                .lines()
-                .filter(|line| line.starts_with("    .action = "))
-            {
+            for action in read(&english).lines().filter(|line| line.starts_with("    .action = ")) {
                 assert!(!action.contains(". "), "{action}");
             }
         }

@@ -36,18 +36,13 @@ fn assert_repeats(test: &str) {
     let command = rest_of_line(&first, "Repeat it with: ");
     let (variables, arguments) = command.split_once(" cargo test -p kaas-orrery ").unwrap();
     let second = failure(variables, &arguments.replace(" -- ", " "));
-    assert_eq!(
-        rest_of_line(&first, "failed on "),
-        rest_of_line(&second, "failed on ")
-    );
+    assert_eq!(rest_of_line(&first, "failed on "), rest_of_line(&second, "failed on "));
 }
 
 /// What this binary writes to stderr in a child process.
 pub fn failure(variables: &str, arguments: &str) -> String {
     let mut test = Command::new(env::current_exe().unwrap());
-    test.env_remove("SEED")
-        .env_remove("RUNS")
-        .env_remove("FROM");
+    test.env_remove("SEED").env_remove("RUNS").env_remove("FROM");
     test.envs(variables.split(' ').filter_map(|pair| pair.split_once('=')));
     let output = test.env(FAIL, "1").args(arguments.split(' ')).output();
     String::from_utf8(output.unwrap().stderr).unwrap()

@@ -27,20 +27,12 @@ fn file(walkthrough: Value) -> String {
 }
 
 fn session(walkthrough: Value) -> Session {
-    Session::open(&scenario::parse(&file(walkthrough)).unwrap(), None)
-        .unwrap()
-        .finish()
-        .unwrap()
+    Session::open(&scenario::parse(&file(walkthrough)).unwrap(), None).unwrap().finish().unwrap()
 }
 
 fn built_in(each: BuiltIn) -> (Session, Vec<ShownStep>) {
     let scenario = each.scenario().unwrap();
-    assert_eq!(
-        scenario::run(&scenario, None).outcome(),
-        Outcome::Passed,
-        "{}",
-        each.name()
-    );
+    assert_eq!(scenario::run(&scenario, None).outcome(), Outcome::Passed, "{}", each.name());
     let session = Session::open(&scenario, scenario.steps.last().map(|step| step.at))
         .unwrap()
         .finish()
@@ -69,46 +61,25 @@ fn placeholders_take_their_values_from_their_run_and_time() {
 #[test]
 fn a_step_that_cannot_be_shown_is_named_with_its_place() {
     for (step, place) in [
-        (
-            json!({"group": "serach"}),
-            "group”: There is no group serach",
-        ),
+        (json!({"group": "serach"}), "group”: There is no group serach"),
         (
             json!({"answers": [{"text": "a", "expect": {"cluster": "heal"}}]}),
             "answers[0]”: An answer needs an expectation",
         ),
         (json!({"at": 900_000}), "at”: The run ends"),
-        (
-            json!({"compare": [{}, {"consumers": {"sessionTimeout": 1}}]}),
-            "compare[1]”",
-        ),
-        (
-            json!({"compare": [{"scenario": {"steps": 1}}]}),
-            "compare[0]”",
-        ),
-        (
-            json!({"answers": [{"text": "a", "expect": {"expectNothing": 1}}]}),
-            "answers[0]”",
-        ),
+        (json!({"compare": [{}, {"consumers": {"sessionTimeout": 1}}]}), "compare[1]”"),
+        (json!({"compare": [{"scenario": {"steps": 1}}]}), "compare[0]”"),
+        (json!({"answers": [{"text": "a", "expect": {"expectNothing": 1}}]}), "answers[0]”"),
     ] {
         let mut step = step;
         step["title"] = "b".into();
-        let error = show_all(&session(json!([{"title": "a"}, step])))
-            .unwrap_err()
-            .text();
-        assert!(
-            error.starts_with(&format!("Step 2, field “{place}")),
-            "{error}"
-        );
+        let error = show_all(&session(json!([{"title": "a"}, step]))).unwrap_err().text();
+        assert!(error.starts_with(&format!("Step 2, field “{place}")), "{error}");
     }
     let error =
         scenario::parse(&file(json!([{"figure": "pie", "text": {"en": "a"}}]))).unwrap_err();
     let paths = Vec::from_iter(error.problems.iter().map(|problem| problem.path.as_str()));
-    for path in [
-        "$.walkthrough[0]",
-        "$.walkthrough[0].figure",
-        "$.walkthrough[0].text",
-    ] {
+    for path in ["$.walkthrough[0]", "$.walkthrough[0].figure", "$.walkthrough[0].text"] {
         assert!(paths.contains(&path), "{paths:?}");
     }
 }
@@ -124,18 +95,12 @@ fn a_time_may_be_written_as_a_fraction_and_only_an_answer_decides_its_result() {
         r#"{"expectOwner":"search","is":{"broker":"kaas-0"}},{"at":10000,"#,
     );
     assert_ne!(failing, text);
-    let session = Session::open(&scenario::parse(&failing).unwrap(), None)
-        .unwrap()
-        .finish()
-        .unwrap();
+    let session =
+        Session::open(&scenario::parse(&failing).unwrap(), None).unwrap().finish().unwrap();
     let step = &session.walkthrough()[0];
     assert_eq!(step.at, Some(9_000));
     assert_eq!(
-        Vec::from_iter(
-            step.answers
-                .iter()
-                .map(|answer| session.is_correct(answer).unwrap())
-        ),
+        Vec::from_iter(step.answers.iter().map(|answer| session.is_correct(answer).unwrap())),
         [false, true]
     );
 }
@@ -145,18 +110,9 @@ fn a_record_with_too_many_steps_is_refused() {
     let session = session(json!([{"title": "a"}]));
     let mut record = json!(session.to_record());
     record["walkthrough"] = json!(vec![json!({"title": "a"}); 101]);
-    let restored = Session::restore(
-        serde_json::from_value(record).unwrap(),
-        session.files().clone(),
-    );
-    assert!(
-        restored
-            .err()
-            .unwrap()
-            .0
-            .text()
-            .contains("at most 100 steps")
-    );
+    let restored =
+        Session::restore(serde_json::from_value(record).unwrap(), session.files().clone());
+    assert!(restored.err().unwrap().0.text().contains("at most 100 steps"));
 }
 
 #[test]
@@ -188,43 +144,26 @@ fn steps_survive_edits_records_and_files() {
         session.finish_playing();
         session
     };
-    let pin = Edit::Pin {
-        groups: vec!["search".into()],
-        broker: Some("kaas-0".into()),
-    };
+    let pin = Edit::Pin { groups: vec!["search".into()], broker: Some("kaas-0".into()) };
     let mut session = [Edit::SetManual(true), pin, Edit::Read(None), Edit::Sweep]
         .into_iter()
         .fold(Session::example().unwrap(), edited);
     let title = Text::Plain("{coordinator search} {stale}".into());
     session.set_walkthrough(
-        session
-            .suggested_steps()
-            .map(|(step, _)| Step {
-                title: title.clone(),
-                ..step
-            })
-            .collect(),
+        session.suggested_steps().map(|(step, _)| Step { title: title.clone(), ..step }).collect(),
     );
     let restored = Session::restore(
         serde_json::from_value(json!(session.to_record())).unwrap(),
         session.files().clone(),
     );
-    let reopened = Session::open(
-        &scenario::parse(&session.to_scenario("Pin").unwrap()).unwrap(),
-        None,
-    );
+    let reopened =
+        Session::open(&scenario::parse(&session.to_scenario("Pin").unwrap()).unwrap(), None);
     let later = edited(session.clone(), Edit::Kill("kaas-2".into()));
-    for session in [
-        session,
-        later,
-        restored.unwrap().finish().unwrap(),
-        reopened.unwrap().finish().unwrap(),
-    ] {
+    for session in
+        [session, later, restored.unwrap().finish().unwrap(), reopened.unwrap().finish().unwrap()]
+    {
         let titles = Vec::from_iter(
-            show_all(&session)
-                .unwrap()
-                .iter()
-                .map(|step| step.title(Locale::English)),
+            show_all(&session).unwrap().iter().map(|step| step.title(Locale::English)),
         );
         assert_eq!(titles, ["kaas-1 0", "kaas-1 0", "kaas-0 1", "kaas-0 0"]);
     }
@@ -238,27 +177,18 @@ fn a_step_plays_from_the_previous_one_to_its_own_time() {
     .unwrap();
     let (previous, step) = (steps[0].step.clone(), &mut steps[1]);
     step.replay(Some(&previous));
-    assert_eq!(
-        (step.is_playing(), step.title(Locale::English).as_str()),
-        (true, "kaas-1")
-    );
+    assert_eq!((step.is_playing(), step.title(Locale::English).as_str()), (true, "kaas-1"));
     step.tick(600_000);
-    assert_eq!(
-        (step.is_playing(), step.title(Locale::English).as_str()),
-        (false, "kaas-2")
-    );
+    assert_eq!((step.is_playing(), step.title(Locale::English).as_str()), (false, "kaas-2"));
 }
 
 /// A caption without its placeholders, and without the names of releases and proposals.
 fn literal(text: &str) -> String {
-    let outside = text
-        .split('{')
-        .map(|piece| piece.split_once('}').map_or(piece, |(_, rest)| rest));
+    let outside =
+        text.split('{').map(|piece| piece.split_once('}').map_or(piece, |(_, rest)| rest));
     static NAMES: LazyLock<Regex> =
         LazyLock::new(|| Regex::new(r"KIP-848|v?\d+\.\d+(\.\d+)?").unwrap());
-    NAMES
-        .replace_all(&String::from_iter(outside), "")
-        .into_owned()
+    NAMES.replace_all(&String::from_iter(outside), "").into_owned()
 }
 
 #[test]
@@ -285,9 +215,7 @@ fn built_in_captions_are_short_filled_and_free_of_written_numbers() {
                 if is_long
                     || title.chars().count() > 80
                     || !is_translated
-                    || [&title, &text, &labels]
-                        .iter()
-                        .any(|text| text.contains('{'))
+                    || [&title, &text, &labels].iter().any(|text| text.contains('{'))
                     || written.contains(|c: char| c.is_ascii_digit())
                 {
                     wrong.push(format!("{} {number}: {title} / {text}", each.name()));
@@ -318,43 +246,26 @@ fn a_lesson_has_a_prediction_a_setting_and_real_lines() {
         };
         let (session, shown) = built_in(each);
         let steps = session.walkthrough();
-        let question = steps
-            .iter()
-            .position(|step| !step.answers.is_empty())
-            .expect(&lesson.name);
-        let correct = steps[question]
-            .answers
-            .iter()
-            .position(|answer| session.is_correct(answer).unwrap());
+        let question = steps.iter().position(|step| !step.answers.is_empty()).expect(&lesson.name);
+        let correct =
+            steps[question].answers.iter().position(|answer| session.is_correct(answer).unwrap());
         assert_eq!(Ok(correct), lesson.correct_answer(), "{}", lesson.name);
         assert!(
-            steps[..=question]
-                .iter()
-                .all(|step| step.figure != FigureKind::Chart),
+            steps[..=question].iter().all(|step| step.figure != FigureKind::Chart),
             "{}: a chart shows the outcome",
             lesson.name
         );
         // The path is short, and ends each lesson with the product's answer instead.
-        if Chapter::on_call()
-            .lessons
-            .iter()
-            .any(|own| own.name == lesson.name)
-        {
+        if Chapter::on_call().lessons.iter().any(|own| own.name == lesson.name) {
             assert!(shown.last().unwrap().answer().is_some(), "{}", lesson.name);
         } else {
             assert!(
-                steps
-                    .iter()
-                    .any(|step| step.choose && !step.compare.is_empty()),
+                steps.iter().any(|step| step.choose && !step.compare.is_empty()),
                 "{}",
                 lesson.name
             );
             let code = &steps.last().unwrap().code;
-            assert!(
-                code.iter().any(|line| line.starts_with("$ ")),
-                "{}",
-                lesson.name
-            );
+            assert!(code.iter().any(|line| line.starts_with("$ ")), "{}", lesson.name);
             assert!(
                 code.iter().any(|line| line.contains('⟦'))
                     || code.iter().all(|line| line.starts_with("$ ")),
@@ -363,16 +274,12 @@ fn a_lesson_has_a_prediction_a_setting_and_real_lines() {
             );
         }
         let code = Vec::from_iter(
-            steps
-                .iter()
-                .flat_map(|step| &step.code)
-                .map(|line| line.replace(['⟦', '⟧'], "")),
+            steps.iter().flat_map(|step| &step.code).map(|line| line.replace(['⟦', '⟧'], "")),
         );
-        for line in code.iter().filter(|line| {
-            ["INFO", "WARN", "ERROR"]
-                .iter()
-                .any(|level| line.starts_with(level))
-        }) {
+        for line in code
+            .iter()
+            .filter(|line| ["INFO", "WARN", "ERROR"].iter().any(|level| line.starts_with(level)))
+        {
             assert!(is_diagnosable(line), "{line}");
         }
     }
@@ -385,14 +292,7 @@ fn the_slides_of_the_repairs_mark_exactly_the_runs_that_lose_an_offset() {
         let svg = step.svg(Locale::English);
         [" is erased<", " to 10<", ">Both offsets are kept<"].map(|mark| svg.matches(mark).count())
     });
-    let expected = [
-        [1, 0, 1],
-        [0, 2, 0],
-        [2, 0, 0],
-        [0, 2, 0],
-        [1, 0, 1],
-        [0, 1, 1],
-    ];
+    let expected = [[1, 0, 1], [0, 2, 0], [2, 0, 0], [0, 2, 0], [1, 0, 1], [0, 1, 1]];
     assert_eq!(Vec::from_iter(results), expected);
     assert!(steps[0].svg(Locale::English).contains(">4 of 5<"));
 }
@@ -406,10 +306,7 @@ fn the_design_document_is_current() {
         .to_owned();
     for each in BuiltIn::design() {
         let (session, steps) = built_in(each);
-        assert_eq!(
-            each.title(Locale::English),
-            session.primary().playback().scenario().head.title
-        );
+        assert_eq!(each.title(Locale::English), session.primary().playback().scenario().head.title);
         let compared = steps
             .iter()
             .position(|step| {
@@ -417,10 +314,7 @@ fn the_design_document_is_current() {
             })
             .unwrap_or_else(|| panic!("{} has no comparison", each.name()));
         let path = format!("design/{}.svg", each.name());
-        golden(
-            &format!("../docs/reference/{path}"),
-            &steps[compared].svg(Locale::English),
-        );
+        golden(&format!("../docs/reference/{path}"), &steps[compared].svg(Locale::English));
         document += &format!(
             "\n## {}\n\nIn the page: `?lesson={}`\n",
             each.title(Locale::English),
@@ -442,11 +336,7 @@ fn the_design_document_is_current() {
 fn steps_that_share_a_history_are_drawn_as_if_each_were_alone() {
     let step =
         |at, figure| json!({"at": at, "title": "A step", "group": "search", "figure": figure});
-    let steps = [
-        step(9_000, "chart"),
-        step(12_000, "group"),
-        step(30_000, "chart"),
-    ];
+    let steps = [step(9_000, "chart"), step(12_000, "group"), step(30_000, "chart")];
     let together = show_all(&session(json!(steps))).unwrap();
     for (shown, step) in together.iter().zip(steps) {
         let alone = show_all(&session(json!([step]))).unwrap().remove(0);

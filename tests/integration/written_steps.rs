@@ -50,14 +50,8 @@ fn ids(text: &str) -> Vec<Arc<str>> {
 #[test]
 fn edits_of_the_cluster() {
     let broker = |node: u32| Arc::<str>::from(format!("kaas-{node}"));
-    let add = |groups, kind| Edit::AddGroups {
-        groups: ids(groups),
-        kind,
-    };
-    let pin = |broker| Edit::Pin {
-        groups: ids("b a b"),
-        broker,
-    };
+    let add = |groups, kind| Edit::AddGroups { groups: ids(groups), kind };
+    let pin = |broker| Edit::Pin { groups: ids("b a b"), broker };
     let typed = |text: &str| Edit::Steps(json::parse(text).unwrap().as_array().unwrap().to_vec());
     let edits = [
         add("b a", NewGroups::Empty),
@@ -76,21 +70,12 @@ fn edits_of_the_cluster() {
         Edit::Scale(6),
         Edit::Scale(4),
         Edit::MoveController(broker(7)),
-        Edit::CreateTopic {
-            topic: "u".into(),
-            partitions: 1,
-        },
-        Edit::AddPartitions {
-            topic: "u".into(),
-            partitions: 3,
-        },
+        Edit::CreateTopic { topic: "u".into(), partitions: 1 },
+        Edit::AddPartitions { topic: "u".into(), partitions: 3 },
         Edit::DeleteTopic("u".into()),
         pin(Some(broker(7))),
         pin(None),
-        Edit::WriteAssignment {
-            text: "{}".to_owned(),
-            raise_version: false,
-        },
+        Edit::WriteAssignment { text: "{}".to_owned(), raise_version: false },
         Edit::Recompute,
         Edit::Read(None),
         Edit::SetManual(true),
@@ -149,14 +134,8 @@ fn edits_of_consumers_and_the_network() {
         count,
         settings: settings.cloned().map(Box::new),
     };
-    let command = |id: &str, command| Edit::Consumer {
-        id: id.into(),
-        command: Box::new(command),
-    };
-    let restart = || Edit::RestartConsumer {
-        id: "plain-1".into(),
-        settings: None,
-    };
+    let command = |id: &str, command| Edit::Consumer { id: id.into(), command: Box::new(command) };
+    let restart = || Edit::RestartConsumer { id: "plain-1".into(), settings: None };
     let commit = |offset| {
         let (topic, partition) = ("events".into(), 0);
         Command::Commit(Some(vec![(Partition { topic, partition }, offset)]))
@@ -168,11 +147,7 @@ fn edits_of_consumers_and_the_network() {
     };
     let fault = |kind, times| {
         let between = all.clone();
-        Edit::NetworkFault(Fault {
-            kind,
-            times,
-            between,
-        })
+        Edit::NetworkFault(Fault { kind, times, between })
     };
     let edits = [
         add("plain", 2, None),
@@ -314,8 +289,7 @@ fn the_lab_and_the_request_form() {
     let file = scenario::parse(file).unwrap();
     let options = serde_json::from_value(json!({"topics": {"u": 2}})).unwrap();
     let mut lab = Lab::new(Source::Scenario(Box::new(file.clone())), &options).unwrap();
-    lab.apply(r#"[{"cluster":"kill","broker":"kaas-1"}]"#)
-        .unwrap();
+    lab.apply(r#"[{"cluster":"kill","broker":"kaas-1"}]"#).unwrap();
     lab.connect(1, "kaas-0");
     // ListGroups version 0, from the client `c`.
     lab.receive(1, b"\0\0\0\x0b\0\x10\0\0\0\0\0\x01\0\x01c");
@@ -324,11 +298,7 @@ fn the_lab_and_the_request_form() {
     let playback = scenario::Playback::new(file, 0).unwrap();
     let composer = Composer::new(&playback, playback.len(), 0).unwrap();
     text += &lines(&composer.script(Script::Join, "g").unwrap());
-    let draft = Draft {
-        api: "Heartbeat".to_owned(),
-        version: Some(1),
-        ..Draft::default()
-    };
+    let draft = Draft { api: "Heartbeat".to_owned(), version: Some(1), ..Draft::default() };
     text += &lines(&[composer.form(&draft).unwrap().step]);
     golden("snapshots/steps/requests.txt", &text);
 }

@@ -11,11 +11,8 @@ pub fn golden(path: &str, text: &str) {
         std::fs::write(&path, text).unwrap();
     }
     let expected = std::fs::read_to_string(&path).unwrap_or_default();
-    let difference = expected
-        .lines()
-        .zip(text.lines())
-        .enumerate()
-        .find(|(_, (old, new))| old != new);
+    let difference =
+        expected.lines().zip(text.lines()).enumerate().find(|(_, (old, new))| old != new);
     assert!(
         expected == text,
         "{} differs, first at {difference:?}; ORRERY_BLESS=1 rewrites it",
@@ -40,18 +37,13 @@ pub fn files(directory: &str) -> Vec<PathBuf> {
         .filter(|path| path.extension().is_some_and(|end| end == "json"))
         .collect();
     files.sort();
-    files
-        .into_iter()
-        .map(|file| superseding(&file).unwrap_or(file))
-        .collect()
+    files.into_iter().map(|file| superseding(&file).unwrap_or(file)).collect()
 }
 
 /// The Rust files below a directory.
 pub fn rust_files(path: &Path) -> Vec<PathBuf> {
     match std::fs::read_dir(path) {
-        Ok(entries) => entries
-            .flat_map(|entry| rust_files(&entry.unwrap().path()))
-            .collect(),
+        Ok(entries) => entries.flat_map(|entry| rust_files(&entry.unwrap().path())).collect(),
         Err(_) if path.extension().is_some_and(|extension| extension == "rs") => {
             vec![path.to_owned()]
         }
@@ -61,9 +53,7 @@ pub fn rust_files(path: &Path) -> Vec<PathBuf> {
 
 /// Returns the recording that replaces a vector to which Kafka 4.4.0 answers differently.
 fn superseding(file: &Path) -> Option<PathBuf> {
-    let newer = tests()
-        .join("superseding")
-        .join(file.strip_prefix(tests()).ok()?);
+    let newer = tests().join("superseding").join(file.strip_prefix(tests()).ok()?);
     newer.exists().then_some(newer)
 }
 
@@ -86,9 +76,6 @@ pub fn parse(file: &Path) -> Scenario {
 }
 
 pub fn try_parse(file: &Path) -> Result<Scenario, ScenarioError> {
-    let options = ParseOptions {
-        file_stem: Some(stem(file)),
-        ..ParseOptions::default()
-    };
+    let options = ParseOptions { file_stem: Some(stem(file)), ..ParseOptions::default() };
     scenario::parse_with(&read(file), options)
 }

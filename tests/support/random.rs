@@ -21,11 +21,7 @@ pub fn every_seed(runs: u64, mut play: impl FnMut(u64, bool)) {
         assert!(result.is_ok(), "{}", reproduction(&format!("SEED={seed}")));
         let done = seed + 1 - from;
         if done.is_multiple_of(10_000) {
-            println!(
-                "{done} runs; for the rest: FROM={} RUNS={}",
-                seed + 1,
-                runs - done
-            );
+            println!("{done} runs; for the rest: FROM={} RUNS={}", seed + 1, runs - done);
         }
     }
 }

@@ -22,14 +22,8 @@ struct Count<R> {
 impl<R: Copy + Debug + PartialEq> Tally<R> {
     /// Each of these rules must apply at least once.
     pub fn new(rules: &[R]) -> Self {
-        let counts = rules.iter().map(|&rule| Count {
-            rule,
-            applied: Cell::new(0),
-            minimum: 1,
-        });
-        Self {
-            counts: counts.collect(),
-        }
+        let counts = rules.iter().map(|&rule| Count { rule, applied: Cell::new(0), minimum: 1 });
+        Self { counts: counts.collect() }
     }
 
     /// Raises the minimum of one rule.

@@ -73,9 +73,7 @@ pub fn sizes() -> Result<String> {
 /// Compiles modules and writes their glue, while the npm tools are installed.
 pub fn compile(modules: &[Module], profile: Profile) -> Result<()> {
     let join = |thread: thread::ScopedJoinHandle<'_, _>| {
-        thread
-            .join()
-            .unwrap_or_else(|panic| std::panic::resume_unwind(panic))
+        thread.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic))
     };
     thread::scope(|scope| {
         let mut tasks = vec![scope.spawn(setup::node_modules)];
@@ -84,9 +82,7 @@ pub fn compile(modules: &[Module], profile: Profile) -> Result<()> {
             eprintln!("      Generating the JavaScript bindings.");
         }
         tasks.extend(
-            modules
-                .iter()
-                .map(|module| scope.spawn(move || bindgen_if_changed(module, profile))),
+            modules.iter().map(|module| scope.spawn(move || bindgen_if_changed(module, profile))),
         );
         tasks.into_iter().try_for_each(join)
     })
@@ -104,19 +100,12 @@ pub fn cargo_wasm(verb: &str, modules: &[Module], profile: Profile) -> Result<Co
     let remap = format!("--remap-path-prefix={}=crates", sources.display());
 
     let mut cargo = cargo(verb);
-    cargo.args(
-        modules
-            .iter()
-            .flat_map(|module| ["--package", module.package]),
-    );
+    cargo.args(modules.iter().flat_map(|module| ["--package", module.package]));
     cargo.args(["--target", WASM_TARGET, "--profile", profile.name()]);
     cargo.env("CARGO_TARGET_DIR", target_dir());
     // Unlike RUSTFLAGS, this variable allows spaces in a path.
     // With SIMD, memchr searches logs faster.
-    cargo.env(
-        "CARGO_ENCODED_RUSTFLAGS",
-        format!("{remap}\x1f-Ctarget-feature=+simd128"),
-    );
+    cargo.env("CARGO_ENCODED_RUSTFLAGS", format!("{remap}\x1f-Ctarget-feature=+simd128"));
     Ok(cargo)
 }
 
@@ -125,15 +114,8 @@ fn bindgen_if_changed(module: &Module, profile: Profile) -> Result<()> {
     let directory = target_dir().join(WASM_TARGET).join(profile.name());
     let artifact = directory.join(module.artifact);
     let times = [&artifact, &env::current_exe()?].map(|path| fs::metadata(path)?.modified());
-    let source = format!(
-        "{artifact:?} {times:?} {} {}",
-        module.is_divided,
-        keeps_names()
-    );
-    let stamp = root()
-        .join(BINDGEN)
-        .join(module.name)
-        .with_extension("source");
+    let source = format!("{artifact:?} {times:?} {} {}", module.is_divided, keeps_names());
+    let stamp = root().join(BINDGEN).join(module.name).with_extension("source");
     let output = stamp.with_file_name(format!("{}_bg.wasm", module.name));
     if output.exists() && fs::read_to_string(&stamp).is_ok_and(|previous| previous == source) {
         return Ok(());
@@ -147,12 +129,7 @@ fn bindgen_if_changed(module: &Module, profile: Profile) -> Result<()> {
 
 /// Writes `NAME.js`, `NAME.d.ts` and `NAME_bg.wasm` to `target/bindgen`, where the bundler reads them.
 fn bindgen(module: &Module, input: &Path, profile: Profile) -> Result<()> {
-    let Module {
-        name,
-        artifact,
-        is_divided,
-        ..
-    } = module;
+    let Module { name, artifact, is_divided, .. } = module;
     let needs_names = keeps_names();
     let mut bytes = fs::read(input).with_context(|| format!("cannot read {}", input.display()))?;
     if !needs_names && profile == Profile::Dev {
@@ -217,25 +194,14 @@ pub struct Module {
 pub const MODULES: [Module; 3] = [PAGE, LIBRARY, LAB];
 
 /// The page's module.
-pub const PAGE: Module = Module {
-    name: "app",
-    package: "orrery-web",
-    artifact: "orrery-web.wasm",
-    is_divided: false,
-};
+pub const PAGE: Module =
+    Module { name: "app", package: "orrery-web", artifact: "orrery-web.wasm", is_divided: false };
 
-const LIBRARY: Module = Module {
-    name: "core",
-    package: "orrery-npm",
-    artifact: "orrery_npm.wasm",
-    is_divided: true,
-};
+const LIBRARY: Module =
+    Module { name: "core", package: "orrery-npm", artifact: "orrery_npm.wasm", is_divided: true };
 
 /// The library's module, as far as the command needs it.
-pub const COMMAND: Module = Module {
-    is_divided: false,
-    ..LIBRARY
-};
+pub const COMMAND: Module = Module { is_divided: false, ..LIBRARY };
 
 const LAB: Module = Module {
     name: "lab",

@@ -22,14 +22,8 @@ impl Visitor<'_> for Function {
 /// Functions that need little other code come first, so that simple calls stay within the start of the list.
 pub fn call_order(module: &Module) -> Vec<(FunctionId, usize)> {
     let functions = BTreeMap::from_iter(module.funcs.iter_local().map(|(id, code)| {
-        let bytes = code
-            .original_range
-            .as_ref()
-            .map_or(0, ExactSizeIterator::len);
-        let mut function = Function {
-            bytes,
-            callees: BTreeSet::new(),
-        };
+        let bytes = code.original_range.as_ref().map_or(0, ExactSizeIterator::len);
+        let mut function = Function { bytes, callees: BTreeSet::new() };
         dfs_in_order(&mut function, code, code.entry_block());
         (id, function)
     }));
@@ -37,11 +31,7 @@ pub fn call_order(module: &Module) -> Vec<(FunctionId, usize)> {
     let mut weights = BTreeMap::new();
     for id in callees_first(&functions, functions.keys().copied()) {
         let function = &functions[&id];
-        let heaviest = function
-            .callees
-            .iter()
-            .filter_map(|callee| weights.get(callee))
-            .max();
+        let heaviest = function.callees.iter().filter_map(|callee| weights.get(callee)).max();
         weights.insert(id, function.bytes + heaviest.unwrap_or(&0));
     }
     // Only an export or the table leads to a function that no other one calls.

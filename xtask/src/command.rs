@@ -43,9 +43,7 @@ pub fn when_idle(original: Command) -> Command {
         return original;
     }
     let mut nice = command("nice");
-    nice.args(["-n", "19"])
-        .arg(original.get_program())
-        .args(original.get_args());
+    nice.args(["-n", "19"]).arg(original.get_program()).args(original.get_args());
     let variables = original.get_envs();
     nice.envs(variables.filter_map(|(name, value)| Some((name, value?))));
     nice
@@ -93,11 +91,7 @@ impl Run for Command {
 }
 
 fn check_status(command: &Command, status: ExitStatus) -> Result<()> {
-    ensure!(
-        status.success(),
-        "`{}` failed ({status})",
-        command_line(command)
-    );
+    ensure!(status.success(), "`{}` failed ({status})", command_line(command));
     Ok(())
 }
 

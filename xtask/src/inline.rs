@@ -25,15 +25,11 @@ type Placement = BTreeMap<usize, usize>;
 /// The parts have no function names, for which the limit leaves no room.
 pub fn divide(wasm: &[u8]) -> Result<Vec<Vec<u8>>> {
     let mut config = ModuleConfig::new();
-    config
-        .generate_producers_section(false)
-        .generate_name_section(false);
+    config.generate_producers_section(false).generate_name_section(false);
     // All have the same ids, because they are parsed from the same bytes.
     let mut first = config.parse(wasm)?;
     let data_bytes = first.data.iter().map(|data| data.value.len()).sum();
-    let order = call_order(&first)
-        .into_iter()
-        .map(|(id, bytes)| (id.index(), bytes));
+    let order = call_order(&first).into_iter().map(|(id, bytes)| (id.index(), bytes));
     let placement = place(order, data_bytes);
 
     let mut others = Vec::new();
@@ -43,9 +39,7 @@ pub fn divide(wasm: &[u8]) -> Result<Vec<Vec<u8>>> {
         remove_state_and_exports(&mut module);
         fill_slots(
             &mut module,
-            slots
-                .into_iter()
-                .filter(|(.., id)| placement.get(&id.index()) == Some(&part)),
+            slots.into_iter().filter(|(.., id)| placement.get(&id.index()) == Some(&part)),
         );
         import_others(&mut module, part, &placement);
         export_own(&mut module, part, &placement);
@@ -63,12 +57,8 @@ pub fn divide(wasm: &[u8]) -> Result<Vec<Vec<u8>>> {
         }
     }
     gc::run(&mut first);
-    let parts = Vec::from_iter(
-        [first]
-            .into_iter()
-            .chain(others)
-            .map(|mut module| module.emit_wasm()),
-    );
+    let parts =
+        Vec::from_iter([first].into_iter().chain(others).map(|mut module| module.emit_wasm()));
     for (index, part) in parts.iter().enumerate() {
         ensure!(
             part.len() <= BYTES_MAX,
@@ -118,10 +108,8 @@ fn export_own(module: &mut Module, part: usize, placement: &Placement) {
 fn table_slots(module: &Module) -> Vec<(TableId, i32, FunctionId)> {
     let mut slots = Vec::new();
     for element in module.elements.iter() {
-        if let ElementKind::Active {
-            table,
-            offset: ConstExpr::Value(Value::I32(start)),
-        } = element.kind
+        if let ElementKind::Active { table, offset: ConstExpr::Value(Value::I32(start)) } =
+            element.kind
             && let ElementItems::Functions(ids) = &element.items
         {
             slots.extend((start..).zip(ids).map(|(index, id)| (table, index, *id)));
@@ -134,10 +122,9 @@ fn table_slots(module: &Module) -> Vec<(TableId, i32, FunctionId)> {
 fn fill_slots(module: &mut Module, slots: impl Iterator<Item = (TableId, i32, FunctionId)>) {
     for (table, index, id) in slots {
         let offset = ConstExpr::Value(Value::I32(index));
-        let segment = module.elements.add(
-            ElementKind::Active { table, offset },
-            ElementItems::Functions(vec![id]),
-        );
+        let segment = module
+            .elements
+            .add(ElementKind::Active { table, offset }, ElementItems::Functions(vec![id]));
         module.tables.get_mut(table).elem_segments.insert(segment);
     }
 }
@@ -152,10 +139,7 @@ fn import_function(module: &mut Module, from: &str, id: FunctionId) {
         module.imports.delete(earlier.import);
     }
     let import = module.imports.add(from, &format!("f{}", id.index()), id);
-    function.kind = FunctionKind::Import(ImportedFunction {
-        import,
-        ty: function.ty(),
-    });
+    function.kind = FunctionKind::Import(ImportedFunction { import, ty: function.ty() });
 }
 
 /// Makes the module use the memory, tables and globals of the first one.

@@ -25,9 +25,7 @@ pub fn test(filter: Option<&str>) -> Result<()> {
 pub fn suites() -> Result<()> {
     require(&[("go", "version")])?;
     build::run(Profile::Release, None)?;
-    command("node")
-        .arg("tests/reference/cluster/suites.mjs")
-        .run()
+    command("node").arg("tests/reference/cluster/suites.mjs").run()
 }
 
 /// Runs the named parts of the lab's benchmark, or all of them.

@@ -150,9 +150,7 @@ fn release() -> Result<()> {
     if directory.exists() {
         fs::remove_dir_all(directory)?;
     }
-    command("node")
-        .args(["xtask/js/release.js", DIRECTORY])
-        .run()
+    command("node").args(["xtask/js/release.js", DIRECTORY]).run()
 }
 
 fn fix() -> Result<()> {
@@ -168,11 +166,7 @@ fn fix() -> Result<()> {
 }
 
 fn bless() -> Result<()> {
-    cargo("test")
-        .args(NATIVE)
-        .arg("--test=integration")
-        .env("ORRERY_BLESS", "1")
-        .run()?;
+    cargo("test").args(NATIVE).arg("--test=integration").env("ORRERY_BLESS", "1").run()?;
     println!("Golden files rewritten. Review them with `git diff`.");
     Ok(())
 }
@@ -189,13 +183,7 @@ fn bench(json: bool) -> Result<()> {
     };
     let results = [
         cargo("bench")
-            .args([
-                "--package",
-                "kaas-orrery",
-                "--benches",
-                "--no-fail-fast",
-                "--",
-            ])
+            .args(["--package", "kaas-orrery", "--benches", "--no-fail-fast", "--"])
             .args(format)
             .run(),
         node("benches/node.mjs").run(),
@@ -203,11 +191,8 @@ fn bench(json: bool) -> Result<()> {
         node("benches/scale.mjs").run(),
         setup::browser().and_then(|browser| node("benches/page.mjs").env("CHROME", browser).run()),
     ];
-    let failures: Vec<_> = results
-        .into_iter()
-        .filter_map(Result::err)
-        .map(|error| format!("{error:#}"))
-        .collect();
+    let failures: Vec<_> =
+        results.into_iter().filter_map(Result::err).map(|error| format!("{error:#}")).collect();
     anyhow::ensure!(
         failures.is_empty(),
         "benchmarks failed or missed a target:\n{}",
@@ -219,8 +204,5 @@ fn bench(json: bool) -> Result<()> {
 fn animation() -> Result<()> {
     let browser = setup::browser()?;
     build::run(Profile::Dev, None)?;
-    command("node")
-        .arg("xtask/js/animation.js")
-        .env("CHROME", browser)
-        .run()
+    command("node").arg("xtask/js/animation.js").env("CHROME", browser).run()
 }

@@ -119,10 +119,7 @@ fn run_part(part: &Part, classpath: &str) -> Result<()> {
             generate(classpath, "generate", staging, 0, COMMITTED_RUNS)
         }),
         Part::Replay => replace("tests/superseding", |staging| {
-            harness(classpath)
-                .args(["replay", "tests"])
-                .arg(staging)
-                .run()
+            harness(classpath).args(["replay", "tests"]).arg(staging).run()
         }),
         Part::Fresh { count, seed } => {
             let directory = target_dir().join("reference/fresh");
@@ -136,20 +133,13 @@ fn run_part(part: &Part, classpath: &str) -> Result<()> {
             )?;
             cargo("test")
                 .args(NATIVE)
-                .args([
-                    "--test=integration",
-                    "--",
-                    "--ignored",
-                    "--nocapture",
-                    "fresh_recordings",
-                ])
+                .args(["--test=integration", "--", "--ignored", "--nocapture", "fresh_recordings"])
                 .env("ORRERY_RECORDINGS", directory)
                 .run()
         }
-        Part::Check { path } => harness(classpath)
-            .arg("check")
-            .arg(std::path::absolute(path)?)
-            .run(),
+        Part::Check { path } => {
+            harness(classpath).arg("check").arg(std::path::absolute(path)?).run()
+        }
         Part::Bench => cargo("bench")
             .args(["--package=kaas-orrery", "--bench=consumer_groups"])
             .env("KAFKA_CLASSPATH", classpath)
@@ -266,12 +256,8 @@ fn generate(
 
 fn harness(classpath: &str) -> Command {
     let mut java = command("java");
-    java.args([
-        "-XX:TieredStopAtLevel=1",
-        "-Dlog4j2.level=OFF",
-        "orrery.coordinator.Main",
-    ])
-    .env("CLASSPATH", classpath);
+    java.args(["-XX:TieredStopAtLevel=1", "-Dlog4j2.level=OFF", "orrery.coordinator.Main"])
+        .env("CLASSPATH", classpath);
     java
 }
 

@@ -22,36 +22,23 @@ pub fn run(path: Option<&Path>, port: Option<u16>, open: bool) -> Result<()> {
         }
         Some(path) => {
             // Report a mistyped path before the build, which can take minutes.
-            path.metadata()
-                .with_context(|| format!("cannot read {}", path.display()))?;
+            path.metadata().with_context(|| format!("cannot read {}", path.display()))?;
             server.args(["target/serve/dist/cli.js", "open"]);
             server.arg(std::path::absolute(path)?);
-            (
-                &[PAGE, COMMAND],
-                "the page, and the command that reads the volume",
-            )
+            (&[PAGE, COMMAND], "the page, and the command that reads the volume")
         }
     };
-    server
-        .args(["--port", &ports])
-        .args(open.then_some("--open"));
+    server.args(["--port", &ports]).args(open.then_some("--open"));
 
     eprintln!("[1/3] Compiling {what}.");
-    if !target_dir()
-        .join(WASM_TARGET)
-        .join(Profile::Dev.name())
-        .exists()
-    {
+    if !target_dir().join(WASM_TARGET).join(Profile::Dev.name()).exists() {
         eprintln!(
             "      The first build takes a few minutes. Later ones compile only what has changed."
         );
     }
     build::compile(modules, Profile::Dev)?;
     eprintln!("[2/3] Bundling scripts and styles.");
-    command("node")
-        .arg("xtask/js/bundle-serve.js")
-        .args(path.map(|_| "--volume"))
-        .read()?;
+    command("node").arg("xtask/js/bundle-serve.js").args(path.map(|_| "--volume")).read()?;
     eprintln!(
         "[3/3] Built in {} s. After an edit, stop the server and run this command again.",
         start.elapsed().as_secs()

@@ -14,9 +14,7 @@ pub fn wasm_target() -> Result<()> {
     if on_path("rustup").is_none() {
         return Ok(());
     }
-    let installed = command("rustup")
-        .args(["target", "list", "--installed"])
-        .read()?;
+    let installed = command("rustup").args(["target", "list", "--installed"]).read()?;
     if installed.lines().any(|target| target == WASM_TARGET) {
         return Ok(());
     }

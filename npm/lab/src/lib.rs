@@ -46,16 +46,12 @@ impl Lab {
             (None, Some(files)) => volume_source(files)?,
             (None, None) => Source::Empty,
         };
-        lab::Lab::new(source, &options)
-            .map(Self)
-            .map_err(in_argument("options"))
+        lab::Lab::new(source, &options).map(Self).map_err(in_argument("options"))
     }
 
     #[wasm_bindgen(js_name = withDrill)]
     pub fn with_drill(seed: u32) -> Result<Self, JsValue> {
-        lab::Lab::with_drill(seed)
-            .map(Self)
-            .map_err(in_argument("drill"))
+        lab::Lab::with_drill(seed).map(Self).map_err(in_argument("drill"))
     }
 
     pub fn drill(&self) -> Result<String, JsValue> {
@@ -135,9 +131,7 @@ impl Lab {
     /// `rates` is a JSON object.
     pub fn produce(&mut self, rates: &str, value: Option<String>) -> Result<(), JsValue> {
         let rates = serde_json::from_str(rates).map_err(JsError::from)?;
-        self.0
-            .produce(&rates, value.as_deref())
-            .map_err(in_argument(""))
+        self.0.produce(&rates, value.as_deref()).map_err(in_argument(""))
     }
 
     pub fn processed(&mut self, group: Option<String>, topic: &str, partition: i32, offset: i64) {
@@ -165,9 +159,7 @@ impl Lab {
         members: usize,
     ) -> Result<String, JsValue> {
         let fault = Fault::parse(fault).map_err(in_argument(""))?;
-        self.0
-            .begin(&fault, group.as_deref(), members)
-            .map_err(in_argument(""))
+        self.0.begin(&fault, group.as_deref(), members).map_err(in_argument(""))
     }
 
     pub fn omit(&mut self, fault: &str) {
@@ -228,10 +220,7 @@ pub fn parse_fault(text: &str) -> Result<String, JsValue> {
 }
 
 fn scenario_source(text: &str, snapshot: Vec<JsFile>) -> Result<Source, JsValue> {
-    let options = ParseOptions {
-        snapshot: &contents(snapshot),
-        ..ParseOptions::default()
-    };
+    let options = ParseOptions { snapshot: &contents(snapshot), ..ParseOptions::default() };
     let scenario = scenario::parse_with(text, options).map_err(in_argument("scenario"))?;
     Ok(Source::Scenario(Box::new(scenario)))
 }
@@ -240,8 +229,5 @@ fn volume_source(files: Vec<JsFile>) -> Result<Source, JsValue> {
     let files: Vec<_> = files.into_iter().map(File::from).collect();
     let volume = Volume::read(files.clone());
     accepted_assignment(&volume, "volume")?;
-    Ok(Source::Volume(
-        volume.texts(&files),
-        volume.version.simulated(),
-    ))
+    Ok(Source::Volume(volume.texts(&files), volume.version.simulated()))
 }

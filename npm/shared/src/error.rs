@@ -43,11 +43,7 @@ impl ThrownError {
             column: problem.at.map(|at| at.column),
         };
         let problems = error.into().problems.iter().map(details).collect();
-        Self {
-            about,
-            file: None,
-            problems,
-        }
+        Self { about, file: None, problems }
     }
 
     /// Names the file within the argument.

@@ -72,20 +72,13 @@ pub fn accepted_assignment(
     about: &'static str,
 ) -> Result<Arc<Assignment>, JsValue> {
     let in_file = |error| ThrownError::new(about, error).in_file(volume.assignment_path());
-    Ok(arguments::assignment_of(volume)
-        .map_err(in_file)?
-        .assignment
-        .clone())
+    Ok(arguments::assignment_of(volume).map_err(in_file)?.assignment.clone())
 }
 
 /// The path and text of each file of a snapshot.
 pub fn contents(snapshot: Vec<impl Into<File>>) -> Vec<(String, String)> {
-    let content = |file: File| {
-        Some((
-            file.path,
-            file.text.filter(|_| file.kind == FileKind::File)?,
-        ))
-    };
+    let content =
+        |file: File| Some((file.path, file.text.filter(|_| file.kind == FileKind::File)?));
     let files = snapshot.into_iter().map(Into::<File>::into);
     files
         .filter(|file| !file.view().is_desktop_metadata() && !is_manifest(&file.path))

@@ -44,18 +44,12 @@ pub fn format_message(
     let names = names.iter().map(String::as_str);
     let args: Vec<_> = names.zip(values.into_iter().map(argument)).collect();
     let locale = Locale::from_tag(language);
-    let own = CATALOGUES
-        .iter()
-        .find_map(|own| own.format(id, locale, &args));
+    let own = CATALOGUES.iter().find_map(|own| own.format(id, locale, &args));
     own.or_else(|| orrery::messages::format(Catalogue::Core, id, locale, &args))
         .or_else(|| orrery::messages::format(Catalogue::Diagnose, id, locale, &args))
 }
 
 /// Numbers arrive formatted. Only 1 has a plural form of its own in the supported languages.
 fn argument(value: String) -> Arg {
-    if value == "1" {
-        Arg::Count(1)
-    } else {
-        Arg::Text(value)
-    }
+    if value == "1" { Arg::Count(1) } else { Arg::Text(value) }
 }

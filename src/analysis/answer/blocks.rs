@@ -35,11 +35,8 @@ impl Answer {
         let say = |message: &Message, tone| {
             paragraph(message.text_in(layout.locale), tone, self.marks_code)
         };
-        let (shown, hidden): (Vec<_>, Vec<_>) = self
-            .steps
-            .iter()
-            .cloned()
-            .partition(|step| layout.all || step.is_shown());
+        let (shown, hidden): (Vec<_>, Vec<_>) =
+            self.steps.iter().cloned().partition(|step| layout.all || step.is_shown());
         let mut blocks = self.opening(layout, source);
         let (opening, mut costs) = (blocks.len(), self.cost_blocks(layout));
         blocks.extend(self.harm_blocks(layout));
@@ -47,32 +44,19 @@ impl Answer {
             blocks.append(&mut costs);
         }
         let has_facts = blocks.len() > opening;
-        blocks.extend(step_blocks(
-            &self.steps,
-            &self.target,
-            layout,
-            self.marks_code,
-        ));
+        blocks.extend(step_blocks(&self.steps, &self.target, layout, self.marks_code));
         blocks.extend(apart(
             variables(&shown, &self.target).map(|legend| layout.line(legend, Style::Dim)),
         ));
         blocks.extend(costs);
-        let limits = self
-            .limits
-            .iter()
-            .map(|limit| say(limit, Some(Style::Warning)));
+        let limits = self.limits.iter().map(|limit| say(limit, Some(Style::Warning)));
         // Without anything in between, the limits continue the reason.
         blocks.extend(match (shown.is_empty(), has_facts) {
             (false, _) => layout.section(keys::ANSWER_LIMITS, limits),
             (true, true) => apart(limits),
             (true, false) => limits.collect(),
         });
-        blocks.extend(apart(
-            self.notes
-                .iter()
-                .filter(|_| layout.all)
-                .map(|note| say(note, None)),
-        ));
+        blocks.extend(apart(self.notes.iter().filter(|_| layout.all).map(|note| say(note, None))));
         blocks.extend(hidden.iter().map(|step| {
             layout.withheld(if step.is_deferred {
                 keys::ANSWER_OTHER_REPAIRS
@@ -91,22 +75,16 @@ impl Answer {
                 .with("conclusion", vec![title]);
         }
         if let Some(source) = source {
-            title = Message::new(keys::ANALYZE_TITLE)
-                .with("verdict", vec![title])
-                .with("path", source);
+            title =
+                Message::new(keys::ANALYZE_TITLE).with("verdict", vec![title]).with("path", source);
         }
-        let reason = self
-            .unlisted_reason()
-            .map(|reason| reason.text_in(layout.locale));
+        let reason = self.unlisted_reason().map(|reason| reason.text_in(layout.locale));
         let rest = reason
             .into_iter()
             .chain(self.unlisted_codes())
             .reduce(|reason, codes| reason + " " + &codes);
         let mut blocks = vec![Block::title(layout.say(title), self.tone.style())];
-        blocks.extend(
-            self.first_action()
-                .map(|action| layout.line(action, Style::Strong)),
-        );
+        blocks.extend(self.first_action().map(|action| layout.line(action, Style::Strong)));
         blocks.extend(rest.map(|rest| paragraph(rest, None, self.marks_code)));
         blocks
     }
@@ -120,36 +98,23 @@ impl Answer {
                     Vec::from_iter(harm.facts.iter().map(|fact| fact.text_in(layout.locale)));
                 let last = texts.pop().map(|last| last + " ").unwrap_or_default();
                 texts.push(last + &harm.codes());
-                Fact {
-                    label: harm.label.text_in(layout.locale),
-                    texts,
-                    tone: harm.tone.style(),
-                }
+                Fact { label: harm.label.text_in(layout.locale), texts, tone: harm.tone.style() }
             });
-            blocks.push(Block::Facts {
-                rows: rows.collect(),
-            });
+            blocks.push(Block::Facts { rows: rows.collect() });
         }
         blocks
     }
 
     fn cost_blocks(&self, layout: Layout) -> Vec<Block> {
-        let (costs, text) = (&self.costs, |message: &Message| {
-            message.text_in(layout.locale)
-        });
+        let (costs, text) = (&self.costs, |message: &Message| message.text_in(layout.locale));
         let mut columns = vec![String::new()];
         columns.extend(costs.columns.iter().map(|name| format!(">{}", text(name))));
         columns.extend(costs.columns.is_empty().then(|| ">".to_owned()));
-        let rows = costs.rows.iter().map(|row| {
-            [&row.label]
-                .into_iter()
-                .chain(row.texts())
-                .map(text)
-                .collect()
-        });
-        let caption = costs
-            .caption()
-            .map(|caption| Block::line(text(caption), Style::Dim));
+        let rows = costs
+            .rows
+            .iter()
+            .map(|row| [&row.label].into_iter().chain(row.texts()).map(text).collect());
+        let caption = costs.caption().map(|caption| Block::line(text(caption), Style::Dim));
         apart(
             caption
                 .into_iter()
@@ -170,10 +135,8 @@ pub fn step_blocks(
     let (mut blocks, mut heading) = (Vec::new(), String::new());
     for section in sections(steps) {
         let own = layout.say(section.heading);
-        for (number, step) in section
-            .steps
-            .into_iter()
-            .filter(|(_, step)| layout.all || step.is_shown())
+        for (number, step) in
+            section.steps.into_iter().filter(|(_, step)| layout.all || step.is_shown())
         {
             if heading != own {
                 heading.clone_from(&own);
@@ -187,9 +150,7 @@ pub fn step_blocks(
                     .map(|text| paragraph(text, Some(Style::Warning), marks_code)),
             );
             let listed = step.listed_groups();
-            let groups = listed
-                .iter()
-                .take(if layout.all { usize::MAX } else { GROUPS_MAX });
+            let groups = listed.iter().take(if layout.all { usize::MAX } else { GROUPS_MAX });
             let more = layout.omitted(listed.len() - groups.len());
             blocks.push(Block::Step {
                 number,
@@ -209,9 +170,5 @@ pub fn step_blocks(
 }
 
 const fn paragraph(text: String, tone: Option<Style>, marks_code: bool) -> Block {
-    if marks_code {
-        Block::Prose { text, tone }
-    } else {
-        Block::Line { text, tone }
-    }
+    if marks_code { Block::Prose { text, tone } } else { Block::Line { text, tone } }
 }

@@ -220,10 +220,8 @@ impl Command {
             Self::CompareAgain(system) => {
                 // The new copy is kept, because a restore needs it. One without offsets still shows the outage.
                 let (copy, ignore) = (Self::Copy(*system).written(shell), shell.ignore());
-                let (before, earlier) = (
-                    shell.copy(0, Variable::Before),
-                    earlier(shell.target.paths.len() > 2),
-                );
+                let (before, earlier) =
+                    (shell.copy(0, Variable::Before), earlier(shell.target.paths.len() > 2));
                 format!(
                     "after=$({copy}) || [ -s \"$after\" ]{AND}kaas-orrery diff {before} \"$after\" --fail-on worse{ignore}{earlier}{}",
                     shell.version()
@@ -233,14 +231,9 @@ impl Command {
                 format!("{} {options}", Self::CompareAgain(*system).written(shell))
             }
             Self::Guarded(guarded) => guarded.written(shell),
-            Self::WriteRestore {
-                directory,
-                has_earlier,
-            } => {
-                let (before, after) = (
-                    shell.copy(0, Variable::Before),
-                    shell.copy(1, Variable::After),
-                );
+            Self::WriteRestore { directory, has_earlier } => {
+                let (before, after) =
+                    (shell.copy(0, Variable::Before), shell.copy(1, Variable::After));
                 format!(
                     "kaas-orrery diff {before} {after}{}{}{} --restore {}",
                     earlier(*has_earlier),
@@ -276,10 +269,9 @@ impl Command {
             }
             Self::ListTopicResources => kubectl("get kafkatopics.kaas.rs".to_owned()),
             Self::DescribePod(id) => kubectl(format!("describe pod {}", shell.pod(id.as_deref()))),
-            Self::PodLog(id) => kubectl(format!(
-                "logs {} -c broker --since=1h",
-                shell.pod(id.as_deref())
-            )),
+            Self::PodLog(id) => {
+                kubectl(format!("logs {} -c broker --since=1h", shell.pod(id.as_deref())))
+            }
             Self::CheckCertificate => {
                 let [host, port] =
                     [Variable::TlsHost, Variable::TlsPort].map(|variable| shell.variable(variable));
@@ -320,18 +312,14 @@ impl Command {
             }
             Self::RenameFile([path, new]) => {
                 let rename = shell.in_pod(r#"sh -c 'ln "$1" "$2" && rm "$1"' sh"#);
-                let (file, new) = (
-                    shell.file(path.as_deref()),
-                    shell.file_or(new.as_deref(), Variable::NewFile),
-                );
+                let (file, new) =
+                    (shell.file(path.as_deref()), shell.file_or(new.as_deref(), Variable::NewFile));
                 format!("{rename} {file} {new}")
             }
             Self::SetNextBlock(path) => {
                 let write = shell.in_pod(r#"sh -c '[ "$1" -gt 0 ] && mkdir -p "${2%/*}" && echo "{\"nextBlock\":$1}" | tee "$2"' sh"#);
-                let (number, file) = (
-                    shell.variable(Variable::NextBlock),
-                    shell.file(path.as_deref()),
-                );
+                let (number, file) =
+                    (shell.variable(Variable::NextBlock), shell.file(path.as_deref()));
                 format!("{write} {number} {file}")
             }
             Self::Recompute => {
@@ -361,10 +349,8 @@ impl Command {
                 shell.tool("kafka-metadata-quorum", &arguments)
             }
             Self::AddVoter => {
-                let (brokers, config) = (
-                    shell.bootstrap(),
-                    shell.variable(Variable::ControllerConfig),
-                );
+                let (brokers, config) =
+                    (shell.bootstrap(), shell.variable(Variable::ControllerConfig));
                 shell.script(
                     "kafka-metadata-quorum",
                     &format!("{brokers} --command-config {config} add-controller"),
@@ -433,16 +419,9 @@ impl Command {
                      while read -r name; do [ ! -d {data}/\"$name\" ] || mv -v {data}/\"$name\" {backup}; done | grep ."
                 )
             }
-            Self::ElectLeaders => shell.tool(
-                "kafka-leader-election",
-                "--election-type preferred --all-topic-partitions",
-            ),
-            Self::Reset {
-                group,
-                topic,
-                partitions,
-                to,
-            } => {
+            Self::ElectLeaders => shell
+                .tool("kafka-leader-election", "--election-type preferred --all-topic-partitions"),
+            Self::Reset { group, topic, partitions, to } => {
                 // The tool prints a stack trace for a group that does not exist.
                 let (group, errors) = match to {
                     ResetTo::NewGroup => (shell.variable(Variable::NewGroup), " 2>&1"),
@@ -495,10 +474,8 @@ impl ResetTo {
     fn options(self, shell: &Shell<'_>, topic: Option<&str>, partitions: &[u32]) -> String {
         let whole = || format!("--topic={}", shell.value(topic, Variable::Topic));
         let some = || {
-            let list = partitions
-                .iter()
-                .map(u32::to_string)
-                .reduce(|list, next| list + "," + &next);
+            let list =
+                partitions.iter().map(u32::to_string).reduce(|list, next| list + "," + &next);
             whole() + ":" + &shell.value(list.as_deref(), Variable::Partition)
         };
         match self {
@@ -515,15 +492,7 @@ impl ResetTo {
 
 /// A local file name that resembles that of `path` and needs no quoting.
 fn backup_name(path: Option<&str>) -> String {
-    let name = path
-        .and_then(|path| path.rsplit('/').next())
-        .unwrap_or("file");
-    let plain = name
-        .chars()
-        .filter(|ch| ch.is_ascii_alphanumeric() || "-_.".contains(*ch));
-    "backup-"
-        .chars()
-        .chain(plain)
-        .take(BACKUP_NAME_MAX)
-        .collect()
+    let name = path.and_then(|path| path.rsplit('/').next()).unwrap_or("file");
+    let plain = name.chars().filter(|ch| ch.is_ascii_alphanumeric() || "-_.".contains(*ch));
+    "backup-".chars().chain(plain).take(BACKUP_NAME_MAX).collect()
 }

@@ -11,9 +11,8 @@ use crate::registry::Stage;
 /// A restore and the recovery of consumers must wait for the repairs of earlier stages, so those are just as urgent.
 #[must_use]
 pub fn in_order_of_repair(mut harms: Vec<Harm>) -> Vec<Harm> {
-    let waiting = harms
-        .iter()
-        .filter(|harm| matches!(harm.stage, Stage::Offsets | Stage::Consumers));
+    let waiting =
+        harms.iter().filter(|harm| matches!(harm.stage, Stage::Offsets | Stage::Consumers));
     for (stage, urgency) in Vec::from_iter(waiting.map(|harm| (harm.stage, harm.urgency))) {
         for earlier in harms.iter_mut().filter(|harm| harm.stage < stage) {
             earlier.urgency = earlier.urgency.min(urgency);
@@ -37,14 +36,9 @@ impl Answer {
             self.urgency = Some(own.min(first.urgency));
         }
         let mut steps = Vec::new();
-        let has_restore = self
-            .harms
-            .iter()
-            .any(|harm| harm.stage == Stage::Offsets && !harm.steps.is_empty());
-        let last_shown = self
-            .harms
-            .iter()
-            .rposition(|harm| harm.is_described || harm.is_pressing);
+        let has_restore =
+            self.harms.iter().any(|harm| harm.stage == Stage::Offsets && !harm.steps.is_empty());
+        let last_shown = self.harms.iter().rposition(|harm| harm.is_described || harm.is_pressing);
         for (index, harm) in self.harms.iter_mut().enumerate() {
             let is_deferred = index > last_shown.unwrap_or(0) && !steps.is_empty();
             let mut repair = std::mem::take(&mut harm.steps);
@@ -61,9 +55,7 @@ impl Answer {
             if !repair.iter().any(|step| step.saves_file_edited_by(&steps)) {
                 let is_edit = |step: &Step| matches!(step.command, Some(Command::RepairFile(..)));
                 repair.retain(|step| !is_edit(step) || !step.is_among(&steps));
-                repair
-                    .iter_mut()
-                    .for_each(|step| step.0.is_deferred = is_deferred);
+                repair.iter_mut().for_each(|step| step.0.is_deferred = is_deferred);
                 steps.extend(repair);
             }
         }
@@ -77,18 +69,14 @@ impl Answer {
 
     /// For an answer that goes on once all of its harms are repaired.
     pub(crate) fn show_all_repairs(&mut self) {
-        self.steps
-            .iter_mut()
-            .for_each(|step| step.0.is_deferred = false);
+        self.steps.iter_mut().for_each(|step| step.0.is_deferred = false);
     }
 
     /// The conclusion, the harms and the most urgent repair, which is as much as a slide has room for.
     #[must_use]
     pub fn essentials(&self) -> Self {
         let mut answer = self.clone();
-        answer
-            .steps
-            .retain(|step| step.is_shown() && !step.is_alternative);
+        answer.steps.retain(|step| step.is_shown() && !step.is_alternative);
         (answer.limits, answer.notes, answer.costs) = Default::default();
         answer
     }
@@ -109,23 +97,13 @@ impl Answer {
     /// The second line, which has the action of step 1 and its condition. `None` unless that begins a repair.
     #[must_use]
     pub fn first_action(&self) -> Option<Message> {
-        let first = self
-            .steps
-            .first()
-            .filter(|step| step.heading.is_some() && !step.is_routine)?;
+        let first = self.steps.first().filter(|step| step.heading.is_some() && !step.is_routine)?;
         let action = Message::new(keys::ANSWER_FIRST).with("rest", vec![first.action.clone()]);
         // The first line of a gate already says whether the rollout may go on.
         let is_silent = self.urgency.is_some() && !self.is_of_gate;
         let holds = is_silent && self.harms.iter().any(|harm| harm.holds_restart);
         let hold = holds.then(|| keys::ANSWER_HOLD.into());
-        Some(
-            first
-                .condition
-                .clone()
-                .into_iter()
-                .chain(hold)
-                .fold(action, then),
-        )
+        Some(first.condition.clone().into_iter().chain(hold).fold(action, then))
     }
 
     /// The harms to show, by urgency. There are none if they would only repeat the conclusion.
@@ -139,9 +117,7 @@ impl Answer {
         let groups = self.harms.chunk_by(|one, next| one.urgency == next.urgency);
         let has_several = groups.clone().nth(1).is_some();
         let heading = |harms: &[Harm]| Some(harms.first()?.urgency.describe().1);
-        groups
-            .map(|harms| (heading(harms).filter(|_| has_several), harms))
-            .collect()
+        groups.map(|harms| (heading(harms).filter(|_| has_several), harms)).collect()
     }
 
     /// The codes that no listed harm shows, in brackets.

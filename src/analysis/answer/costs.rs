@@ -51,11 +51,7 @@ impl Costs {
     /// Whether no amount of this figure is unknown or only a lower bound.
     #[must_use]
     pub fn is_exact(&self, metric: Metric) -> bool {
-        let rows = self
-            .rows
-            .iter()
-            .chain(&self.hidden_rows)
-            .filter(|row| row.metric == metric);
+        let rows = self.rows.iter().chain(&self.hidden_rows).filter(|row| row.metric == metric);
         rows.flat_map(|row| &row.values)
             .all(|amount| amount.number.is_some() && !amount.is_lower_bound)
     }
@@ -72,16 +68,8 @@ impl Costs {
         metric: Metric,
         values: impl IntoIterator<Item = Amount>,
     ) {
-        let rows = if is_shown {
-            &mut self.rows
-        } else {
-            &mut self.hidden_rows
-        };
-        rows.push(Cost {
-            metric,
-            label: metric.into(),
-            values: values.into_iter().collect(),
-        });
+        let rows = if is_shown { &mut self.rows } else { &mut self.hidden_rows };
+        rows.push(Cost { metric, label: metric.into(), values: values.into_iter().collect() });
     }
 
     /// Adds a row whose label says more than the name of its metric.
@@ -91,11 +79,7 @@ impl Costs {
         label: impl Into<Message>,
         values: impl IntoIterator<Item = Amount>,
     ) {
-        self.rows.push(Cost {
-            metric,
-            label: label.into(),
-            values: values.into_iter().collect(),
-        });
+        self.rows.push(Cost { metric, label: label.into(), values: values.into_iter().collect() });
     }
 }
 
@@ -118,12 +102,7 @@ impl Amount {
     /// A number, or the lack of one, that is written as `text`.
     #[must_use]
     pub fn worded(number: Option<u64>, text: impl Into<Message>) -> Self {
-        Self {
-            number,
-            up_to: None,
-            is_lower_bound: false,
-            text: text.into(),
-        }
+        Self { number, up_to: None, is_lower_bound: false, text: text.into() }
     }
 
     /// A number with thousands separators.
@@ -145,10 +124,7 @@ impl Amount {
     /// A range that is written as `text`.
     #[must_use]
     pub fn range([low, high]: [u64; 2], text: Message) -> Self {
-        Self {
-            up_to: Some(high),
-            ..Self::worded(Some(low), text)
-        }
+        Self { up_to: Some(high), ..Self::worded(Some(low), text) }
     }
 
     /// A figure that was not measured, which must not read as 0.

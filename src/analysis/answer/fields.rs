@@ -83,10 +83,7 @@ impl Command {
     /// Like [`Self::localized`]. Each entered value is one argument, whatever it contains.
     #[must_use]
     pub fn filled(&self, target: &Target, entered: &Entered, locale: Locale) -> Filled {
-        let shell = Shell {
-            entered: Some(entered),
-            ..Shell::new(target)
-        };
+        let shell = Shell { entered: Some(entered), ..Shell::new(target) };
         shell.filled(self.complete(&shell, locale))
     }
 }
@@ -97,17 +94,11 @@ impl Target {
     /// They cannot go through `--exec`, so the values for its other side are not theirs.
     #[must_use]
     pub fn filled_sentence(&self, sentence: &str, entered: &Entered) -> Filled {
-        let shell = Shell {
-            entered: Some(entered),
-            ..Shell::new(self)
-        };
-        let parts = sentence
-            .split('`')
-            .enumerate()
-            .map(|(index, part)| match index % 2 {
-                1 if !self.uses_exec() => shell.rewritten(part),
-                _ => part.to_owned(),
-            });
+        let shell = Shell { entered: Some(entered), ..Shell::new(self) };
+        let parts = sentence.split('`').enumerate().map(|(index, part)| match index % 2 {
+            1 if !self.uses_exec() => shell.rewritten(part),
+            _ => part.to_owned(),
+        });
         shell.filled(Vec::from_iter(parts).join("`"))
     }
 }
@@ -119,10 +110,7 @@ impl Shell<'_> {
             .take()
             .into_iter()
             .map(|(variable, value)| (variable, value.map(str::to_owned)));
-        Filled {
-            text,
-            fields: fields.collect(),
-        }
+        Filled { text, fields: fields.collect() }
     }
 
     /// Writes again a command that was written without the entered values. Its first options lead to the cluster.
@@ -146,11 +134,7 @@ impl Shell<'_> {
             && let Some((plain, opened)) = rest.split_once(quote)
             && let Some((quoted, after)) = opened.split_once(quote)
         {
-            let value = if quote == '"' {
-                self.expanded(quoted)
-            } else {
-                None
-            };
+            let value = if quote == '"' { self.expanded(quoted) } else { None };
             text += plain;
             text += &value.unwrap_or_else(|| format!("{quote}{quoted}{quote}"));
             rest = after;

@@ -78,20 +78,13 @@ impl Election {
 impl BrokerAction {
     #[must_use]
     pub const fn guarded(self, system: System, accepts: Vec<String>) -> Command {
-        Command::Guarded(Guarded {
-            system,
-            action: self,
-            accepts,
-        })
+        Command::Guarded(Guarded { system, action: self, accepts })
     }
 }
 
 impl Guarded {
     pub(super) fn written(&self, shell: &Shell<'_>) -> String {
-        let accepts = self
-            .accepts
-            .iter()
-            .filter(|entry| !shell.target.ignore.contains(entry));
+        let accepts = self.accepts.iter().filter(|entry| !shell.target.ignore.contains(entry));
         let accepts = String::from_iter(accepts.map(|entry| format!(" --ignore {}", word(entry))));
         let (options, ignore) = (self.system.options(shell), shell.ignore());
         // `restarts` of the `nodes` that go down together leave a sign.
@@ -127,19 +120,13 @@ impl Guarded {
                 let program = format!("kubectl{} delete pod", shell.scope());
                 restart(program, batches, Election::None, &[])
             }
-            BrokerAction::Restart {
-                batches,
-                election,
-                unseen,
-            } => {
+            BrokerAction::Restart { batches, election, unseen } => {
                 let program = format!("sh -c {} sh", shell.variable(Variable::Restart));
                 restart(program, batches, *election, unseen)
             }
             BrokerAction::RollBackRelease => {
-                let (scope, release) = (
-                    shell.scope_with("--kube-context"),
-                    shell.release("", "", Ok("")),
-                );
+                let (scope, release) =
+                    (shell.scope_with("--kube-context"), shell.release("", "", Ok("")));
                 expecting(1, &format!("helm{scope} rollback {release}"))
             }
             BrokerAction::UndoRollout => {
@@ -147,10 +134,8 @@ impl Guarded {
                 expecting(1, &format!("kubectl{scope} rollout undo {set}"))
             }
             BrokerAction::Scale(pods) => {
-                let (scope, release) = (
-                    shell.scope_with("--kube-context"),
-                    shell.release("", "", Ok("")),
-                );
+                let (scope, release) =
+                    (shell.scope_with("--kube-context"), shell.release("", "", Ok("")));
                 let chart = shell.variable(Variable::Chart);
                 guard(format!(
                     "helm{scope} upgrade {release} {chart} --reuse-values --set broker.replicaCount={pods}"
@@ -159,11 +144,9 @@ impl Guarded {
             BrokerAction::ResumeRollout(ordinal) => {
                 guard(Command::HoldPodsBelow(*ordinal).written(shell))
             }
-            BrokerAction::Change { together } => line(
-                0,
-                *together,
-                &format!("sh -c {}", shell.variable(Variable::Change)),
-            ),
+            BrokerAction::Change { together } => {
+                line(0, *together, &format!("sh -c {}", shell.variable(Variable::Change)))
+            }
         }
     }
 
@@ -178,13 +161,9 @@ impl Guarded {
             System::Kaas => shell.pod(id.as_deref()),
             System::Kafka => shell.value(id.as_deref(), Variable::Broker),
         };
-        let operands = batches
-            .iter()
-            .map(|ids| Vec::from_iter(ids.iter().map(operand)).join(" "));
+        let operands = batches.iter().map(|ids| Vec::from_iter(ids.iter().map(operand)).join(" "));
         let lines = |operands: &str| {
-            [format!("{guard} {operands}")]
-                .into_iter()
-                .chain(election.map(str::to_owned))
+            [format!("{guard} {operands}")].into_iter().chain(election.map(str::to_owned))
         };
         if batches.len() <= LINES_MAX {
             return Vec::from_iter(operands.flat_map(|operands| lines(&operands))).join(AND);
@@ -192,11 +171,6 @@ impl Guarded {
         let body = Vec::from_iter(lines("\"$@\"")).join(" && ");
         let calls = Vec::from_iter(operands.map(|operands| format!("guarded {operands}")));
         let calls = calls.chunks(CALLS_PER_LINE).map(|calls| calls.join(" && "));
-        Vec::from_iter(
-            [format!("guarded() {{ {body}; }}")]
-                .into_iter()
-                .chain(calls),
-        )
-        .join(AND)
+        Vec::from_iter([format!("guarded() {{ {body}; }}")].into_iter().chain(calls)).join(AND)
     }
 }

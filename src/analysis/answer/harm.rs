@@ -78,30 +78,20 @@ impl Harm {
     /// Sets [`Self::is_described`].
     #[must_use]
     pub fn described_if(self, is_described: bool) -> Self {
-        Self {
-            is_described,
-            ..self
-        }
+        Self { is_described, ..self }
     }
 
     /// Sets the steps. Those without a heading get that of the repair.
     #[must_use]
     pub fn repaired_by(self, steps: Vec<Step>) -> Self {
-        let steps = steps
-            .into_iter()
-            .map(|step| step.under(self.repair.clone()))
-            .collect();
+        let steps = steps.into_iter().map(|step| step.under(self.repair.clone())).collect();
         Self { steps, ..self }
     }
 
     /// Makes it a harm that a plan would cause. Nothing is to be repaired yet, so such harms keep their order.
     #[must_use]
     pub fn foreseen(self) -> Self {
-        Self {
-            urgency: Urgency::Foreseen,
-            stage: Stage::Rest,
-            ..self
-        }
+        Self { urgency: Urgency::Foreseen, stage: Stage::Rest, ..self }
     }
 
     /// Its codes in brackets.

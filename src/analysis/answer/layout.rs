@@ -27,11 +27,7 @@ impl Layout {
     /// Everything.
     #[must_use]
     pub const fn whole(locale: Locale) -> Self {
-        Self {
-            locale,
-            all: true,
-            is_report: true,
-        }
+        Self { locale, all: true, is_report: true }
     }
 
     #[must_use]
@@ -57,9 +53,7 @@ impl Layout {
 
     #[must_use]
     pub fn withheld(self, topic: Key) -> Block {
-        Block::Withheld {
-            topic: self.say(topic),
-        }
+        Block::Withheld { topic: self.say(topic) }
     }
 
     /// A name as one word. It is in quotes if it could be misread, and a dash if there is none.
@@ -81,10 +75,8 @@ impl Layout {
         {
             return kept;
         }
-        let quoted = format!(
-            "\"{}\"",
-            with_escapes(&kept.replace('\\', "\\\\").replace('"', "\\\""))
-        );
+        let quoted =
+            format!("\"{}\"", with_escapes(&kept.replace('\\', "\\\\").replace('"', "\\\"")));
         match is_whole {
             true => quoted,
             false => self.say(
@@ -122,20 +114,14 @@ impl Layout {
     /// A list, or nothing if there are no texts.
     #[must_use]
     pub fn items(self, texts: &List<String>) -> Vec<Block> {
-        self.shortened(texts, ITEMS_MAX, |texts| Block::Items {
-            texts,
-            numbered: false,
-        })
+        self.shortened(texts, ITEMS_MAX, |texts| Block::Items { texts, numbered: false })
     }
 
     /// Says how many are left out, if any.
     #[must_use]
     pub fn omitted(self, more: usize) -> Option<Block> {
         (more > 0).then(|| {
-            self.line(
-                Message::new(keys::SHOW_MORE).with("count", u64_of(more)),
-                Style::Dim,
-            )
+            self.line(Message::new(keys::SHOW_MORE).with("count", u64_of(more)), Style::Dim)
         })
     }
 
@@ -147,11 +133,7 @@ impl Layout {
     ) -> Vec<Block> {
         let shown = all.first(if self.all { usize::MAX } else { limit });
         let more = self.omitted(all.len() - shown.len());
-        (!all.is_empty())
-            .then(|| block(shown))
-            .into_iter()
-            .chain(more)
-            .collect()
+        (!all.is_empty()).then(|| block(shown)).into_iter().chain(more).collect()
     }
 }
 
@@ -161,8 +143,5 @@ pub fn count<N: Into<i128>>(number: Option<N>) -> String {
         return "-".to_owned();
     };
     let sign = if number < 0 { "-" } else { "" };
-    format!(
-        "{sign}{}",
-        grouped(number.unsigned_abs().try_into().unwrap_or(u64::MAX))
-    )
+    format!("{sign}{}", grouped(number.unsigned_abs().try_into().unwrap_or(u64::MAX)))
 }

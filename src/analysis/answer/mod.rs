@@ -161,7 +161,5 @@ pub fn sentence(text: Message) -> Message {
 /// Two sentences as one message.
 #[must_use]
 pub fn then(first: Message, rest: Message) -> Message {
-    Message::new(keys::ANSWER_THEN)
-        .with("first", vec![first])
-        .with("rest", vec![rest])
+    Message::new(keys::ANSWER_THEN).with("first", vec![first]).with("rest", vec![rest])
 }

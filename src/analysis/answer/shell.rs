@@ -226,20 +226,16 @@ impl<'t> Shell<'t> {
     /// Joins two pairs of a literal prefix and a value into one shell word. An unknown value becomes its variable.
     fn joined(&self, [first, second]: [(&str, Result<&str, Variable>); 2]) -> String {
         let (start, middle) = (first.0, second.0);
-        let end = second
-            .1
-            .or_else(|variable| self.resolve(variable, None).ok_or(variable));
+        let end = second.1.or_else(|variable| self.resolve(variable, None).ok_or(variable));
         match (first.1, end) {
             (Ok(one), Ok(other)) => word(&format!("{start}{one}{middle}{other}")),
             (Ok(one), Err(other)) => word(&format!("{start}{one}{middle}")) + &self.variable(other),
             (Err(one), Ok(other)) => {
                 shell_word(&format!("{start}{}{middle}", self.expansion(one)), other)
             }
-            (Err(one), Err(other)) => format!(
-                "\"{start}{}{middle}{}\"",
-                self.expansion(one),
-                self.expansion(other)
-            ),
+            (Err(one), Err(other)) => {
+                format!("\"{start}{}{middle}{}\"", self.expansion(one), self.expansion(other))
+            }
         }
     }
 
@@ -247,9 +243,7 @@ impl<'t> Shell<'t> {
     pub(super) fn copy(&self, index: usize, variable: Variable) -> String {
         let is_pipe = |path: &str| {
             path == "-"
-                || ["/dev/fd/", "/dev/stdin", "/proc/"]
-                    .iter()
-                    .any(|start| path.starts_with(start))
+                || ["/dev/fd/", "/dev/stdin", "/proc/"].iter().any(|start| path.starts_with(start))
         };
         let path = self.target.paths.get(index).filter(|path| !is_pipe(path));
         path.map_or_else(|| self.variable(variable), |path| path_word(path))
@@ -257,16 +251,11 @@ impl<'t> Shell<'t> {
 
     pub(super) fn ignore(&self) -> String {
         let entries = self.target.ignore.iter();
-        entries
-            .map(|entry| option("--ignore", Some(entry)))
-            .collect()
+        entries.map(|entry| option("--ignore", Some(entry))).collect()
     }
 
     pub(super) fn version(&self) -> String {
-        option(
-            "--kaas-version",
-            self.target.given_version.map(Version::as_str),
-        )
+        option("--kaas-version", self.target.given_version.map(Version::as_str))
     }
 
     /// Joins `start`, the name of the Helm release, `middle` and `end` into one shell word.
@@ -275,20 +264,16 @@ impl<'t> Shell<'t> {
             Some(Source::Kaas { release, .. }) => Some(release.as_str()),
             _ => None,
         };
-        let release = self
-            .resolve(Variable::Release, release)
-            .ok_or(Variable::Release);
+        let release = self.resolve(Variable::Release, release).ok_or(Variable::Release);
         self.joined([(start, release), (middle, end)])
     }
 
     /// The name in a copy holds only for the release of that copy.
     fn stateful_set_name(&self) -> Option<&str> {
         match &self.target.source {
-            Some(Source::Kaas {
-                stateful_set,
-                release,
-                ..
-            }) if self.resolve(Variable::Release, Some(release)) == Some(release) => {
+            Some(Source::Kaas { stateful_set, release, .. })
+                if self.resolve(Variable::Release, Some(release)) == Some(release) =>
+            {
                 stateful_set.as_deref()
             }
             _ => None,
@@ -318,9 +303,7 @@ impl<'t> Shell<'t> {
 
     pub(super) fn file_or(&self, path: Option<&str>, unknown: Variable) -> String {
         let state = match &self.target.source {
-            Some(Source::Kaas {
-                state_directory, ..
-            }) => Some(state_directory.as_str()),
+            Some(Source::Kaas { state_directory, .. }) => Some(state_directory.as_str()),
             _ => None,
         };
         let state = self.resolve(Variable::State, state).ok_or(Variable::State);
@@ -335,9 +318,9 @@ impl<'t> Shell<'t> {
     /// `context_option` is the program's name for the option that takes the context.
     pub(super) fn scope_with(&self, context_option: &str) -> String {
         let (namespace, context) = match &self.target.source {
-            Some(Source::Kaas {
-                namespace, context, ..
-            }) => (namespace.as_deref(), context.as_deref()),
+            Some(Source::Kaas { namespace, context, .. }) => {
+                (namespace.as_deref(), context.as_deref())
+            }
             _ => (None, None),
         };
         let is_asked = self.target.asks_for_namespace;
@@ -366,9 +349,7 @@ impl<'t> Shell<'t> {
 
     pub(super) fn bootstrap(&self) -> String {
         let address = match &self.target.source {
-            Some(Source::Kafka {
-                bootstrap_server, ..
-            }) => Some(bootstrap_server.as_str()),
+            Some(Source::Kafka { bootstrap_server, .. }) => Some(bootstrap_server.as_str()),
             _ => None,
         };
         let address = self
@@ -388,11 +369,7 @@ impl<'t> Shell<'t> {
 
     /// What stands before and after the name of one of Kafka's scripts.
     fn script_affixes(&self) -> (String, &str) {
-        let Some(Source::Kafka {
-            script_directory,
-            script_ending,
-            ..
-        }) = &self.target.source
+        let Some(Source::Kafka { script_directory, script_ending, .. }) = &self.target.source
         else {
             return (String::new(), ".sh");
         };

@@ -152,10 +152,7 @@ impl Step {
     #[must_use]
     pub fn prose(&self) -> Message {
         let text = self.notes.iter().cloned().fold(self.action.clone(), then);
-        self.warnings
-            .iter()
-            .cloned()
-            .rfold(text, |text, warning| then(warning, text))
+        self.warnings.iter().cloned().rfold(text, |text, warning| then(warning, text))
     }
 
     /// The same after its condition.
@@ -167,11 +164,7 @@ impl Step {
     /// All parts in one paragraph, for a list of remedies without a layout. The command stands in backticks.
     #[must_use]
     pub fn paragraph(&self, target: &Target) -> Message {
-        let heading = self
-            .heading
-            .clone()
-            .filter(|_| self.is_alternative)
-            .map(sentence);
+        let heading = self.heading.clone().filter(|_| self.is_alternative).map(sentence);
         let command = self.command.as_ref().map(|command| {
             Message::new(keys::STEP_INLINE).with("command", command.text(target).replace('\n', " "))
         });
@@ -229,20 +222,11 @@ fn sections_of_procedure(steps: &[Step]) -> Vec<Section<'_>> {
         (&one.heading, one.is_alternative) == (&next.heading, next.is_alternative)
     });
     let (mut all, mut count, mut repair) = (Vec::<Section<'_>>::new(), 0, None);
-    let usual = steps
-        .iter()
-        .filter(|step| !(step.is_alternative && step.is_detail))
-        .count();
+    let usual = steps.iter().filter(|step| !(step.is_alternative && step.is_detail)).count();
     for (run, first) in runs.filter_map(|run| Some((run, run.first()?))) {
         let mut heading = first.heading.clone();
-        let (start, is_alone) = (
-            count,
-            if first.is_alternative {
-                run.len() == 1
-            } else {
-                usual == 1
-            },
-        );
+        let (start, is_alone) =
+            (count, if first.is_alternative { run.len() == 1 } else { usual == 1 });
         count += if is_alone { 0 } else { run.len() };
         if !first.is_alternative {
             if repair.replace(&first.heading) == Some(&first.heading) {
@@ -252,17 +236,11 @@ fn sections_of_procedure(steps: &[Step]) -> Vec<Section<'_>> {
             && let Some(replaced) = all.last_mut().and_then(|section| section.steps.pop())
         {
             all.retain(|section| !section.steps.is_empty());
-            all.push(Section {
-                heading: either.clone(),
-                steps: vec![replaced],
-            });
+            all.push(Section { heading: either.clone(), steps: vec![replaced] });
         }
         all.push(Section {
             heading: heading.unwrap_or_else(|| keys::STEPS_HEADING.into()),
-            steps: (start + 1..)
-                .map(|number| (!is_alone).then_some(number))
-                .zip(run)
-                .collect(),
+            steps: (start + 1..).map(|number| (!is_alone).then_some(number)).zip(run).collect(),
         });
     }
     all
@@ -282,7 +260,5 @@ pub fn each_variable(steps: &[Step], target: &Target) -> Vec<Message> {
         command.written(&shell);
     }
     let names = shell.variables.take().into_iter().map(<&str>::from);
-    names
-        .map(|name| Message::new(keys::STEP_VARIABLE).with("name", name))
-        .collect()
+    names.map(|name| Message::new(keys::STEP_VARIABLE).with("name", name)).collect()
 }

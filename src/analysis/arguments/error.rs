@@ -28,10 +28,7 @@ pub struct Problem {
 
 impl From<JsonError> for ArgumentError {
     fn from(error: JsonError) -> Self {
-        let at = Pos {
-            line: error.line,
-            column: error.column,
-        };
+        let at = Pos { line: error.line, column: error.column };
         Self {
             problems: vec![Problem {
                 message: error.message,
@@ -63,13 +60,7 @@ impl From<ModelError> for ArgumentError {
 
 impl From<Message> for ArgumentError {
     fn from(message: Message) -> Self {
-        Self {
-            problems: vec![Problem {
-                message,
-                path: None,
-                at: None,
-            }],
-        }
+        Self { problems: vec![Problem { message, path: None, at: None }] }
     }
 }
 
@@ -89,9 +80,7 @@ impl From<ScenarioError> for ArgumentError {
             path: Some(problem.path),
             at: Some(problem.at).filter(|at| at.line > 0),
         };
-        Self {
-            problems: error.problems.into_iter().map(problem).collect(),
-        }
+        Self { problems: error.problems.into_iter().map(problem).collect() }
     }
 }
 

@@ -21,17 +21,13 @@ use crate::keys;
 /// `parse` reported a problem.
 pub fn read<T>(json: &Json, parse: impl FnOnce(Node<'_>) -> Option<T>) -> Result<T, ArgumentError> {
     DIALECT.read(json, parse).map_err(|issues| {
-        let first = issues
-            .into_iter()
-            .min_by_key(|issue| !issue.is_unknown_field);
+        let first = issues.into_iter().min_by_key(|issue| !issue.is_unknown_field);
         let problem = first.map(|issue| Problem {
             message: issue.message,
             path: Some(issue.path.to_string()),
             at: Some(issue.at).filter(|at| at.line > 0),
         });
-        ArgumentError {
-            problems: Vec::from_iter(problem),
-        }
+        ArgumentError { problems: Vec::from_iter(problem) }
     })
 }
 

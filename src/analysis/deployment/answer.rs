@@ -29,27 +29,19 @@ impl DeploymentComparison {
     /// The outcomes that are not clearly worse than the best, which comes first.
     fn winners(&self) -> Vec<&Outcome> {
         let winners = self.experiment.ranking.winners.iter();
-        winners
-            .filter_map(|index| self.outcomes.get(*index))
-            .collect()
+        winners.filter_map(|index| self.outcomes.get(*index)).collect()
     }
 
     /// The conclusion with its reason, the worse side, and the index of the outcome that has failed. `None` if none recovers.
     fn judged(&self) -> Option<(Answer, Worse, Option<usize>)> {
         let (index, standing) = self.experiment.standing()?;
-        let (best, outcome) = (self.outcomes.get(index)?, |index: usize| {
-            self.outcomes.get(index)
-        });
+        let (best, outcome) = (self.outcomes.get(index)?, |index: usize| self.outcomes.get(index));
         let worse =
             |index: usize| Some(Worse::Side(self.experiment.table.columns.get(index)?.side?));
         Some(match standing {
             Standing::Failure(failed) => {
                 let rival = self.experiment.rival(&[index]).and_then(outcome);
-                (
-                    self.failure(best, outcome(failed)?, rival),
-                    worse(failed)?,
-                    Some(failed),
-                )
+                (self.failure(best, outcome(failed)?, rival), worse(failed)?, Some(failed))
             }
             Standing::Depends(rival) => (self.depends(best, outcome(rival)?), Worse::Unknown, None),
             Standing::Clear(worst) => (self.contrast(best, outcome(worst)?), worse(worst)?, None),
@@ -60,13 +52,8 @@ impl DeploymentComparison {
     /// What the comparison means for the consumers.
     #[must_use]
     pub fn answer(&self) -> Answer {
-        let none = || {
-            (
-                Answer::new(Tone::Error, keys::DEPLOYMENT_ANSWER_NONE),
-                Worse::Unknown,
-                None,
-            )
-        };
+        let none =
+            || (Answer::new(Tone::Error, keys::DEPLOYMENT_ANSWER_NONE), Worse::Unknown, None);
         let (mut answer, worse, failure) = self.judged().unwrap_or_else(none);
         let mut unrecovered = self.outcomes.iter().enumerate().collect::<Vec<_>>();
         unrecovered.retain(|(index, outcome)| !outcome.recovered && Some(*index) != failure);
@@ -78,11 +65,7 @@ impl DeploymentComparison {
             None => [self.turning_point(), answer.reason],
         };
         answer.reason = reasons.into_iter().flatten().reduce(then);
-        answer.limits.extend(
-            unrecovered
-                .into_iter()
-                .filter_map(|(_, outcome)| warning(outcome)),
-        );
+        answer.limits.extend(unrecovered.into_iter().filter_map(|(_, outcome)| warning(outcome)));
         let is_cooperative = |run: &Outcome| {
             run.recovered && run.protocol == RebalanceProtocol::Cooperative && run.rebalances > 0
         };
@@ -106,21 +89,14 @@ impl DeploymentComparison {
             .with("best", vec![best.name()])
             .with("least", vec![self.mean_pause(best).text]);
         let limit = rival.map(|rival| with_rival(keys::DEPLOYMENT_OTHERWISE.into(), rival));
-        Answer {
-            limits: Vec::from_iter(limit),
-            ..Answer::new(Tone::Warning, conclusion)
-        }
+        Answer { limits: Vec::from_iter(limit), ..Answer::new(Tone::Warning, conclusion) }
     }
 
     fn contrast(&self, best: &Outcome, worst: &Outcome) -> Answer {
         // The default takes no time to take over a partition, which few applications match.
         let key = if self.turn.is_some() && self.deployment.assign_ms == 0 {
             keys::DEPLOYMENT_ANSWER_STATELESS
-        } else if self
-            .winners()
-            .iter()
-            .any(|other| other.protocol != best.protocol)
-        {
+        } else if self.winners().iter().any(|other| other.protocol != best.protocol) {
             keys::DEPLOYMENT_ANSWER_SHARED
         } else {
             keys::DEPLOYMENT_ANSWER
@@ -184,11 +160,8 @@ impl DeploymentComparison {
         } else {
             deployment.kill
         };
-        let next_join_ms = if deployment.surge {
-            deployment.pause_ms
-        } else {
-            deployment.downtime_ms
-        };
+        let next_join_ms =
+            if deployment.surge { deployment.pause_ms } else { deployment.downtime_ms };
         let delays_join = lingers && next_join_ms < deployment.session_timeout_ms;
         let has_both = deployment.compare_static;
         Message::new(match worst.protocol {
@@ -229,10 +202,8 @@ impl DeploymentComparison {
                     Amount::worded(None, keys::DEPLOYMENT_FAILED)
                 }
             };
-            let is_shown = matches!(
-                metric,
-                Metric::MeanPause | Metric::LongestPause | Metric::Repeated
-            );
+            let is_shown =
+                matches!(metric, Metric::MeanPause | Metric::LongestPause | Metric::Repeated);
             costs.record(is_shown, metric, self.outcomes.iter().map(cell));
         };
         row(Metric::MeanPause, &|run| self.mean_pause(run));
@@ -246,20 +217,16 @@ impl DeploymentComparison {
                 ),
                 ..Trace::default()
             };
-            let longest = Metric::LongestPause
-                .of(&trace)
-                .filter(|own| !own.amount().is_lower_bound);
+            let longest =
+                Metric::LongestPause.of(&trace).filter(|own| !own.amount().is_lower_bound);
             longest.map_or_else(Amount::unknown, |own| pause(own.value))
         });
         if self.has_records() {
             row(Metric::Repeated, &|run| {
-                run.repeated_records
-                    .map_or_else(Amount::unknown, Amount::count)
+                run.repeated_records.map_or_else(Amount::unknown, Amount::count)
             });
         }
-        row(Metric::Unconsumed, &|run| {
-            Amount::count(run.unconsumed_seconds())
-        });
+        row(Metric::Unconsumed, &|run| Amount::count(run.unconsumed_seconds()));
         row(Metric::UnconsumedRange, &|run| {
             let range = run.unconsumed_range();
             Amount::range(range, value::name(&range.map(grouped).join("-")))
@@ -298,10 +265,7 @@ impl Outcome {
 }
 
 fn neutral(conclusion: Message, reason: impl Into<Message>) -> Answer {
-    Answer {
-        reason: Some(reason.into()),
-        ..Answer::new(Tone::Neutral, conclusion)
-    }
+    Answer { reason: Some(reason.into()), ..Answer::new(Tone::Neutral, conclusion) }
 }
 
 /// Names runs that tie. If they are all protocols of one membership, it names the membership.

@@ -23,10 +23,7 @@ pub(super) async fn simulate<P: Progress>(
     let is_static = options.deployment.static_members;
     let mut column = Column {
         name: super::title(protocol, is_static),
-        side: Some(Side::Protocol {
-            name: protocol.as_str(),
-            is_static,
-        }),
+        side: Some(Side::Protocol { name: protocol.as_str(), is_static }),
         runs: Vec::new(),
     };
     let mut outcomes = Vec::new();
@@ -58,9 +55,7 @@ pub(super) async fn repeats<P: Progress>(
         .play_across(deployment.settling_ms(), Retention::Changes, progress)
         .await?
         .map(|simulation| RunImpact::of(&simulation).total.repeated_records);
-    Ok(after
-        .zip(before)
-        .map(|(after, before)| after.saturating_sub(before)))
+    Ok(after.zip(before).map(|(after, before)| after.saturating_sub(before)))
 }
 
 async fn run<P: Progress>(
@@ -74,15 +69,12 @@ async fn run<P: Progress>(
     let (text, restarts) = (scenario.to_text(), deployment.restarts(phase));
     // The last step allows for the slowest listeners. Nothing is added once the group is quiet.
     let end = scenario.steps.pop().map_or(0, |last| last.at);
-    let [before, mut simulation] = scenario
-        .play_across(deployment.settling_ms(), Retention::Changes, progress)
-        .await?;
+    let [before, mut simulation] =
+        scenario.play_across(deployment.settling_ms(), Retention::Changes, progress).await?;
     let mut is_quiet = false;
     while !is_quiet && simulation.now() < end {
         let revision = simulation.clients().revision();
-        simulation
-            .run_to(end.min(simulation.now() + deployment.quiet_ms()), progress)
-            .await?;
+        simulation.run_to(end.min(simulation.now() + deployment.quiet_ms()), progress).await?;
         is_quiet = simulation.clients().revision() == revision
             && has_recovered(&simulation, &restarts, deployment.partitions);
     }
@@ -123,11 +115,7 @@ async fn run<P: Progress>(
 
 /// Whether the new consumers are stable, with one owner for each partition.
 fn has_recovered(simulation: &Simulation, restarts: &[Restart], partitions: u32) -> bool {
-    let consumers = || {
-        restarts
-            .iter()
-            .filter_map(|restart| simulation.clients().get(&restart.new))
-    };
+    let consumers = || restarts.iter().filter_map(|restart| simulation.clients().get(&restart.new));
     let owned = || consumers().flat_map(|consumer| consumer.consumed());
     consumers().all(|consumer| consumer.state() == State::Stable)
         && owned().count() == usize_of(partitions)

@@ -213,10 +213,7 @@ impl Outcome {
     /// Who consumed each partition in the run that the other fields describe.
     #[must_use]
     pub fn ownership(&self) -> Ownership {
-        let first = self
-            .restarts()
-            .first()
-            .map_or(0, |first| first.start.min(first.stop));
+        let first = self.restarts().first().map_or(0, |first| first.start.min(first.stop));
         Ownership::of_log(&self.history.log, GROUP, self.history.end)
             .since(first.saturating_sub(LEAD_IN_MS))
     }
@@ -276,11 +273,7 @@ pub fn compare_by_run(
     deployment: &Deployment,
     on_run: &dyn Fn(u64, u64),
 ) -> Result<DeploymentComparison, ModelError> {
-    complete(compare_options(
-        &(*deployment).into(),
-        &Uninterrupted,
-        &on_run,
-    ))
+    complete(compare_options(&(*deployment).into(), &Uninterrupted, &on_run))
 }
 
 /// Like [`compare_by_run`] and [`compare_with_progress`], with all options.
@@ -302,16 +295,10 @@ pub async fn compare_options<P: Progress>(
     let done = Cell::new(0);
     let report_run = |total| on_run(done.replace(done.get() + 1) + 1, total);
     let simulate = async |probe: Deployment, poll_variation_percent, phases: &[u64]| {
-        let (total, mut outcomes) = (
-            expected.max(done.get() + runs_of(&probe, phases)),
-            Vec::new(),
-        );
+        let (total, mut outcomes) =
+            (expected.max(done.get() + runs_of(&probe, phases)), Vec::new());
         for deployment in probe.memberships() {
-            let variant = Options {
-                deployment,
-                poll_variation_percent,
-                ..*options
-            };
+            let variant = Options { deployment, poll_variation_percent, ..*options };
             for protocol in RebalanceProtocol::ALL {
                 let on_phase = || report_run(total);
                 outcomes
@@ -338,10 +325,7 @@ pub async fn compare_options<P: Progress>(
             Assumption::OtherBatches => (*deployment, opposite_variation(percent), phases.clone()),
             Assumption::Takeover(_) if deployment.compare_static => return Ok(Table::default()),
             Assumption::Takeover(assign_ms) => {
-                let probe = Deployment {
-                    assign_ms,
-                    ..*deployment
-                };
+                let probe = Deployment { assign_ms, ..*deployment };
                 (probe, percent, all_phases(&probe))
             }
         };
@@ -361,31 +345,15 @@ pub async fn compare_options<P: Progress>(
             .collect(),
         assumptions: verdict::assumptions(options),
         turn: match experiment.turn {
-            Turn::At {
-                assign_ms,
-                below,
-                above,
-            } => protocol(below)
+            Turn::At { assign_ms, below, above } => protocol(below)
                 .zip(protocol(above))
-                .map(|(below, above)| ProtocolTurn {
-                    assign_ms,
-                    below,
-                    above,
-                }),
+                .map(|(below, above)| ProtocolTurn { assign_ms, below, above }),
             Turn::NotUpTo(_) | Turn::Unknown => None,
         },
         outcomes,
         experiment,
     };
-    let Answer {
-        conclusion,
-        reason,
-        limits,
-        ..
-    } = comparison.answer();
-    comparison.headline = reason
-        .into_iter()
-        .chain(limits)
-        .fold(sentence(conclusion), then);
+    let Answer { conclusion, reason, limits, .. } = comparison.answer();
+    comparison.headline = reason.into_iter().chain(limits).fold(sentence(conclusion), then);
     Ok(comparison)
 }

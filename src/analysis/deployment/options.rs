@@ -15,11 +15,7 @@ pub struct Options {
 
 impl From<Deployment> for Options {
     fn from(deployment: Deployment) -> Self {
-        Self {
-            deployment,
-            poll_variation_percent: POLL_VARIATION_PERCENT,
-            manual_commits: false,
-        }
+        Self { deployment, poll_variation_percent: POLL_VARIATION_PERCENT, manual_commits: false }
     }
 }
 
@@ -29,9 +25,6 @@ impl DeploymentComparison {
     pub fn options(&self) -> Options {
         let deployment = self.deployment;
         let first = self.outcomes.first();
-        first.map_or(deployment.into(), |outcome| Options {
-            deployment,
-            ..outcome.history.options
-        })
+        first.map_or(deployment.into(), |outcome| Options { deployment, ..outcome.history.options })
     }
 }

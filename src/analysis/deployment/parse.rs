@@ -52,20 +52,15 @@ fn parse(text: &str, more_fields: &[&'static str]) -> Result<Options, ArgumentEr
         };
         let flag = |name| node.get(name).map_or(Some(false), |field| field.parse());
         let defaults = Deployment::default();
-        let session_timeout_ms = number(
-            "sessionTimeoutMs",
-            6_000..=1_800_000,
-            defaults.session_timeout_ms,
-        )?;
+        let session_timeout_ms =
+            number("sessionTimeoutMs", 6_000..=1_800_000, defaults.session_timeout_ms)?;
         let rate = |name, default| number(name, 0..=Workload::RATE_MAX.into(), default);
         let deployment = Deployment {
             session_timeout_ms,
             heartbeat_interval_ms: match node.get("heartbeatIntervalMs") {
-                Some(_) => Some(number(
-                    "heartbeatIntervalMs",
-                    100..=(session_timeout_ms - 1).into(),
-                    0,
-                )?),
+                Some(_) => {
+                    Some(number("heartbeatIntervalMs", 100..=(session_timeout_ms - 1).into(), 0)?)
+                }
                 None => None,
             },
             max_poll_interval_ms: number(
@@ -80,9 +75,7 @@ fn parse(text: &str, more_fields: &[&'static str]) -> Result<Options, ArgumentEr
                 produced: rate("producedPerSecond", defaults.workload.produced)?,
                 processed: rate("processedPerSecond", defaults.workload.processed)?,
             },
-            flavor: node
-                .get("flavor")
-                .map_or(Some(defaults.flavor), |field| field.parse())?,
+            flavor: node.get("flavor").map_or(Some(defaults.flavor), |field| field.parse())?,
             consumers: number(
                 "consumers",
                 1..=DEPLOYMENT_CONSUMERS_MAX.into(),

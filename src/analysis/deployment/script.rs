@@ -56,23 +56,14 @@ impl Deployment {
     /// The deployment with each membership that is compared.
     pub(super) fn memberships(&self) -> Vec<Self> {
         if self.compare_static {
-            [false, true]
-                .map(|static_members| Self {
-                    static_members,
-                    ..*self
-                })
-                .into()
+            [false, true].map(|static_members| Self { static_members, ..*self }).into()
         } else {
             vec![*self]
         }
     }
 
     pub(super) fn check(&self) -> Result<(), ModelError> {
-        within(
-            "consumers",
-            self.consumers.into(),
-            DEPLOYMENT_CONSUMERS_MAX.into(),
-        )?;
+        within("consumers", self.consumers.into(), DEPLOYMENT_CONSUMERS_MAX.into())?;
         let heartbeats = self.heartbeats() * u64_of(self.memberships().len());
         within("heartbeats", heartbeats, DEPLOYMENT_HEARTBEATS_MAX)
     }
@@ -84,11 +75,7 @@ impl Deployment {
 
     /// The number of runs under each protocol. A long deployment gets fewer.
     pub(super) fn phases(&self) -> u64 {
-        if self.is_long() {
-            PHASES_MIN
-        } else {
-            PHASES_MAX
-        }
+        if self.is_long() { PHASES_MIN } else { PHASES_MAX }
     }
 
     /// The phases that run again with other batches: a third of all, from the middle and the extremes of the poll intervals.
@@ -96,9 +83,7 @@ impl Deployment {
     pub(super) fn opposite_variation_phases(&self) -> Vec<u64> {
         let (all, has_batches) = (self.phases(), self.poll_ms > 0);
         let phases = [0, all - 2, all - 1].into_iter().zip(0..all / 3);
-        phases
-            .filter_map(|(phase, _)| has_batches.then_some(phase))
-            .collect()
+        phases.filter_map(|(phase, _)| has_batches.then_some(phase)).collect()
     }
 
     #[must_use]
@@ -112,11 +97,7 @@ impl Deployment {
         if self.poll_ms > self.max_poll_interval_ms / 5 {
             return self.settling_ms();
         }
-        Self {
-            partitions: 0,
-            ..*self
-        }
-        .settling_ms()
+        Self { partitions: 0, ..*self }.settling_ms()
     }
 
     /// A real poll loop does not divide the heartbeat interval exactly, so the phases change the
@@ -141,19 +122,9 @@ impl Deployment {
             for old in batch.iter().cloned() {
                 let new = numbered(GROUP, u64_of(ids.len() + restarts.len()));
                 restarts.push(if self.surge {
-                    Restart {
-                        old,
-                        new,
-                        start: at,
-                        stop: at + downtime,
-                    }
+                    Restart { old, new, start: at, stop: at + downtime }
                 } else {
-                    Restart {
-                        new: old.clone(),
-                        old,
-                        stop: at,
-                        start: at + downtime,
-                    }
+                    Restart { new: old.clone(), old, stop: at, start: at + downtime }
                 });
             }
             let late = batch.first().map_or(0, |id| jitter(id, phase));
@@ -176,18 +147,11 @@ impl Deployment {
     /// The broker's settings for the consumer protocol, if they are not the defaults.
     fn broker_config(&self) -> Option<Json> {
         let settings = [
-            (
-                "groupConsumerSessionTimeoutMs",
-                self.custom_session_timeout_ms(),
-            ),
-            (
-                "groupConsumerHeartbeatIntervalMs",
-                self.heartbeat_interval_ms,
-            ),
+            ("groupConsumerSessionTimeoutMs", self.custom_session_timeout_ms()),
+            ("groupConsumerHeartbeatIntervalMs", self.heartbeat_interval_ms),
         ];
-        let set = settings
-            .into_iter()
-            .filter_map(|(key, value)| Some((key.to_owned(), json!(value?))));
+        let set =
+            settings.into_iter().filter_map(|(key, value)| Some((key.to_owned(), json!(value?))));
         let config: serde_json::Map<_, _> = set.collect();
         (!config.is_empty()).then(|| serde_json::Value::from(config).into())
     }
@@ -215,18 +179,11 @@ impl Deployment {
         }));
         if self.flavor == Flavor::Kafka {
             head = without(&head, &["clock"]);
-            if let Some(config) = self
-                .broker_config()
-                .filter(|_| protocol.assignor().is_none())
-            {
+            if let Some(config) = self.broker_config().filter(|_| protocol.assignor().is_none()) {
                 head = with(head, "config", config);
             }
         }
-        let file = with(
-            head,
-            "steps",
-            array(self.steps(protocol, phase, options, records)),
-        );
+        let file = with(head, "steps", array(self.steps(protocol, phase, options, records)));
         scenario::checked(&file, ParseOptions::default()).map_err(|error| {
             ModelError::InvalidRequestStep {
                 reason: Message::new(keys::DEPLOYMENT_INVALID).with("reason", error.to_string()),
@@ -255,28 +212,13 @@ impl Deployment {
         };
         let mut by_start: Vec<_> = self.ids().collect();
         by_start.sort_by_cached_key(|id| jitter(id, phase));
-        let mut steps: Vec<_> = by_start
-            .iter()
-            .map(|id| start_step(jitter(id, phase), id))
-            .collect();
-        let ending = if self.kill {
-            Command::Crash
-        } else {
-            Command::Stop { leaves: None }
-        };
+        let mut steps: Vec<_> =
+            by_start.iter().map(|id| start_step(jitter(id, phase), id)).collect();
+        let ending = if self.kill { Command::Crash } else { Command::Stop { leaves: None } };
         let mut changes = Vec::new();
-        for Restart {
-            old,
-            new,
-            stop,
-            start,
-        } in self.restarts(phase)
-        {
+        for Restart { old, new, stop, start } in self.restarts(phase) {
             let mut pair = [
-                (
-                    stop,
-                    WrittenStep::from(ClientStep::new(&old, &ending)).at(stop),
-                ),
+                (stop, WrittenStep::from(ClientStep::new(&old, &ending)).at(stop)),
                 (start, start_step(start, &new)),
             ];
             pair.rotate_left(self.surge.into());
@@ -284,9 +226,7 @@ impl Deployment {
         }
         changes.sort_by_key(|(at, _)| *at);
         steps.extend(changes.into_iter().map(|(_, step)| step));
-        let readers = StateQuery::Readers {
-            group: GROUP.to_owned(),
-        };
+        let readers = StateQuery::Readers { group: GROUP.to_owned() };
         let recovered = json!({"unread": 0, "maxReaders": 1}).into();
         steps.push(WrittenStep::Expect(readers, recovered).at(self.end(phase)));
         steps
@@ -312,10 +252,7 @@ impl Deployment {
                 .custom_session_timeout_ms()
                 .filter(|_| is_classic)
                 .map(ShortMs),
-            heartbeat_interval_ms: self
-                .heartbeat_interval_ms
-                .filter(|_| is_classic)
-                .map(Positive),
+            heartbeat_interval_ms: self.heartbeat_interval_ms.filter(|_| is_classic).map(Positive),
             max_poll_interval_ms: Some(self.max_poll_interval_ms)
                 .filter(|ms| *ms != Self::default().max_poll_interval_ms)
                 .map(Positive),
@@ -334,13 +271,5 @@ fn jitter(id: &str, phase: u64) -> Millis {
 }
 
 /// The order of a `start` step's fields in the exported scenarios.
-const START_ORDER: &[&str] = &[
-    "at",
-    "client",
-    "id",
-    "group",
-    "assignor",
-    "groupProtocol",
-    "pollMs",
-    "pollVariationPercent",
-];
+const START_ORDER: &[&str] =
+    &["at", "client", "id", "group", "assignor", "groupProtocol", "pollMs", "pollVariationPercent"];

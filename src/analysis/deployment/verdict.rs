@@ -18,10 +18,7 @@ impl Outcome {
     /// Returns the least and the greatest unconsumed time in whole partition-seconds.
     #[must_use]
     pub const fn unconsumed_range(&self) -> [u64; 2] {
-        [
-            seconds(self.min_unconsumed_ms),
-            seconds(self.max_unconsumed_ms),
-        ]
+        [seconds(self.min_unconsumed_ms), seconds(self.max_unconsumed_ms)]
     }
 }
 
@@ -66,10 +63,7 @@ pub(super) fn assumptions(options: &Options) -> Vec<Message> {
             )
             .with("partitions", deployment.partitions)
             .with("poll", deployment.poll_ms)
-            .with(
-                "percent",
-                options.poll_variation_percent * u32::from(deployment.poll_ms > 0),
-            ),
+            .with("percent", options.poll_variation_percent * u32::from(deployment.poll_ms > 0)),
         Message::new(if deployment.surge {
             keys::DEPLOYMENT_SCHEDULE_SURGE
         } else {
@@ -93,21 +87,11 @@ pub(super) fn assumptions(options: &Options) -> Vec<Message> {
             .with("runs", deployment.phases())
             .with("session", deployment.session_timeout_ms)
             .with("classic", deployment.heartbeat_interval_ms.unwrap_or(3_000))
-            .with(
-                "consumer",
-                deployment.heartbeat_interval_ms.unwrap_or(5_000),
-            )
+            .with("consumer", deployment.heartbeat_interval_ms.unwrap_or(5_000))
             .with("poll", deployment.max_poll_interval_ms),
         Message::new(keys::DEPLOYMENT_LISTENERS)
             .with("assign", deployment.assign_ms)
             .with("revoke", deployment.revoke_ms)
-            .with(
-                "commits",
-                if options.manual_commits {
-                    "manual"
-                } else {
-                    "auto"
-                },
-            ),
+            .with("commits", if options.manual_commits { "manual" } else { "auto" }),
     ]
 }

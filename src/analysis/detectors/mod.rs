@@ -25,10 +25,7 @@ pub fn of_snapshot(snapshot: Snapshot<'_>, ignore: &mut Ignore) -> Vec<Problem> 
             let mut analysis = kaas::scan::Analysis::of_copy(
                 volume,
                 extras,
-                Options {
-                    now: snapshot.time,
-                    ..Options::default()
-                },
+                Options { now: snapshot.time, ..Options::default() },
             );
             analysis.complete(volume, ignore);
             analysis.problems(volume, Kind::matters)
@@ -36,12 +33,7 @@ pub fn of_snapshot(snapshot: Snapshot<'_>, ignore: &mut Ignore) -> Vec<Problem> 
         Contents::Kafka(whole) => {
             let ([judged], replicas) = (ignore.filtered([whole]), Replicas::of(whole, extras));
             let mut all = kafka::all(
-                kafka::Input {
-                    whole,
-                    judged: &judged,
-                    extras,
-                    replicas: &replicas,
-                },
+                kafka::Input { whole, judged: &judged, extras, replicas: &replicas },
                 ignore,
             );
             all.retain(|one| one.kind.matters());

@@ -40,10 +40,7 @@ impl Checked {
     ) -> Self {
         let mut checked = Self::new(conditions, &diff.gaps, keys::GATE_OFFSETS_REPLACED);
         let Some(offsets) = offsets else {
-            checked
-                .coverage
-                .missing
-                .push(keys::OFFSETS_DIFF_REVERSED.into());
+            checked.coverage.missing.push(keys::OFFSETS_DIFF_REVERSED.into());
             return checked;
         };
         checked
@@ -89,17 +86,9 @@ impl Checked {
         if checks_offsets {
             checked.check_offsets(offsets);
         }
-        for &trend in conditions
-            .trends
-            .iter()
-            .filter(|trend| **trend != Trend::Reset)
-        {
+        for &trend in conditions.trends.iter().filter(|trend| **trend != Trend::Reset) {
             let failing = groups.iter().filter(|group| has_trend(group, trend));
-            let kind = if trend == Trend::Slow {
-                registry::SLOW
-            } else {
-                registry::STALLED
-            };
+            let kind = if trend == Trend::Slow { registry::SLOW } else { registry::STALLED };
             let failing = checked.blame(failing.map(|group| &group.id).collect(), kind, ignore);
             checked.fail(kind, trend.as_ref(), failing);
         }
@@ -115,10 +104,7 @@ impl Checked {
         }
         for (key, ids) in [
             (keys::GATE_TREND_UNKNOWN, undecided),
-            (
-                keys::GATE_TREND_LONE,
-                lone_groups(facts, conditions.needs_lag()),
-            ),
+            (keys::GATE_TREND_LONE, lone_groups(facts, conditions.needs_lag())),
         ] {
             let groups = checked.blame(ids, registry::NOT_COMPARED, ignore);
             checked.doubt(key, groups);
@@ -151,10 +137,7 @@ impl Checked {
     fn check_offsets(&mut self, offsets: &OffsetDiff) {
         let [lost, reset] =
             [&offsets.lost, &offsets.reset].map(|changes| listed_groups(groups_of(changes)));
-        self.doubt(
-            keys::OFFSETS_DIFF_NOT_COMPARED,
-            listed_groups(&offsets.not_compared),
-        );
+        self.doubt(keys::OFFSETS_DIFF_NOT_COMPARED, listed_groups(&offsets.not_compared));
         match self.conditions.fails_on_loss {
             true => self.fail(registry::OFFSET_LOST, "lost", lost),
             // Offsets that are gone may have moved back first.
@@ -170,10 +153,7 @@ impl Checked {
             );
         }
         self.culprits.extend(
-            offsets
-                .not_compared
-                .iter()
-                .map(|id| Subject::of_group(id, registry::NOT_COMPARED)),
+            offsets.not_compared.iter().map(|id| Subject::of_group(id, registry::NOT_COMPARED)),
         );
     }
 
@@ -186,15 +166,13 @@ impl Checked {
 
     fn doubt(&mut self, key: Key, groups: Option<String>) {
         let problem = Problem::of(registry::NOT_COMPARED, Standing::Unknown, key);
-        self.problems
-            .extend(groups.map(|groups| problem.with("items", groups)));
+        self.problems.extend(groups.map(|groups| problem.with("items", groups)));
     }
 
     /// Adds the groups that are not exempt from this kind to the culprits, and lists them.
     fn blame(&mut self, mut ids: Vec<&String>, kind: &Kind, ignore: &mut Ignore) -> Option<String> {
         ids.retain(|id| !ignore.exempt(&Subject::of_group(id, kind)));
-        self.culprits
-            .extend(ids.iter().map(|id| Subject::of_group(id, kind)));
+        self.culprits.extend(ids.iter().map(|id| Subject::of_group(id, kind)));
         listed_groups(ids)
     }
 }
@@ -236,8 +214,6 @@ fn lone_groups(facts: TableFacts<'_>, needs_lag: bool) -> Vec<&String> {
     let is_harmless = |id| before.has_all_groups && (!needs_lag || is_caught_up(id));
     let (gone, new) = (&facts.changes.only_before, &facts.changes.only_after);
     let gone = gone.iter().filter(|id| needs_lag && describes(before, id));
-    let new = new
-        .iter()
-        .filter(|id| describes(after, id) && !is_harmless(id));
+    let new = new.iter().filter(|id| describes(after, id) && !is_harmless(id));
     gone.chain(new).collect()
 }

@@ -46,11 +46,10 @@ impl TrendConditions {
                 .ok_or_else(|| Message::new(keys::GATE_TREND_INVALID).with("value", quoted(text)))
         };
         let mut trends = Vec::new();
-        for text in fail_on.iter().filter(|text| {
-            ![LOST, WORSE, NO_RESTART, NONE]
-                .iter()
-                .any(|name| is(text, name))
-        }) {
+        for text in fail_on
+            .iter()
+            .filter(|text| ![LOST, WORSE, NO_RESTART, NONE].iter().any(|name| is(text, name)))
+        {
             let trend = trend(text)?;
             if !trends.contains(&trend) {
                 trends.push(trend);
@@ -59,9 +58,7 @@ impl TrendConditions {
         let conditions = Self {
             trends,
             fails_on_loss: fail_on.iter().any(|text| is(text, LOST)),
-            fails_on_worse: fail_on
-                .iter()
-                .any(|text| is(text, WORSE) || is(text, NO_RESTART)),
+            fails_on_worse: fail_on.iter().any(|text| is(text, WORSE) || is(text, NO_RESTART)),
             needs_restart: fail_on.iter().any(|text| is(text, NO_RESTART)),
         };
         Ok(Some(conditions).filter(|all| all.fails_on_worse || all.has_others()))

@@ -41,9 +41,7 @@ impl Judgement {
         checked: Option<Checked>,
         is_redacted: bool,
     ) -> Self {
-        let holds = checked
-            .as_ref()
-            .is_some_and(|own| own.status() == GateStatus::Passed);
+        let holds = checked.as_ref().is_some_and(|own| own.status() == GateStatus::Passed);
         let is_urgent = |one: &Problem| one.harm().urgency == Urgency::ActNow;
         let mut worse = regressions.take_if(|own| {
             conditions.fails_on_worse || holds && own.with(Standing::Worse).any(is_urgent)
@@ -67,17 +65,12 @@ impl Judgement {
             culprits.extend(worse.iter().flat_map(Regressions::culprits));
             culprits.extend(checked.iter().flat_map(|own| own.culprits.clone()));
         }
-        let mut coverage = worse
-            .as_ref()
-            .map(Regressions::whole_coverage)
-            .unwrap_or_default();
+        let mut coverage = worse.as_ref().map(Regressions::whole_coverage).unwrap_or_default();
         let own = worse.iter().flat_map(|worse| &worse.problems);
         let status = worse
             .as_ref()
             .map(|_| judge(own.clone(), coverage.clone(), &[Condition::Worse]).status);
-        checked
-            .iter()
-            .for_each(|checked| coverage.add(&checked.coverage));
+        checked.iter().for_each(|checked| coverage.add(&checked.coverage));
         let gate = judge(
             own.chain(checked.iter().flat_map(|checked| &checked.problems)),
             coverage,
@@ -85,14 +78,7 @@ impl Judgement {
         );
         let is_overridden =
             (checked.as_ref()).is_some_and(|own| status.is_none_or(|status| own.status() < status));
-        Self {
-            gate,
-            culprits,
-            worse,
-            checked,
-            is_overridden,
-            is_redacted,
-        }
+        Self { gate, culprits, worse, checked, is_overridden, is_redacted }
     }
 
     /// The result of the other conditions, if the answer is about that.

@@ -68,17 +68,13 @@ impl Request {
 
     /// The directory of the restore, if that is all that was asked for.
     fn only_restore(&self) -> Option<&str> {
-        self.restore_directory
-            .as_deref()
-            .filter(|_| self.conditions.is_none())
+        self.restore_directory.as_deref().filter(|_| self.conditions.is_none())
     }
 
     /// Whether `worse` is a condition.
     #[must_use]
     pub fn fails_on_worse(&self) -> bool {
-        self.conditions
-            .as_ref()
-            .is_some_and(|conditions| conditions.fails_on_worse)
+        self.conditions.as_ref().is_some_and(|conditions| conditions.fails_on_worse)
     }
 }
 
@@ -133,16 +129,10 @@ impl Compared {
             Self::Tables(own) => (&own.judgement, &own.unjudged),
         };
         let all = judgement.iter().flat_map(|own| &own.worse).chain(unjudged);
-        let lasting = BTreeSet::from_iter(
-            all.flat_map(|own| &own.problems)
-                .flat_map(Problem::subjects),
-        );
+        let lasting =
+            BTreeSet::from_iter(all.flat_map(|own| &own.problems).flat_map(Problem::subjects));
         self.retain(|one| {
-            !one.can_end()
-                || one
-                    .subjects()
-                    .iter()
-                    .any(|subject| lasting.contains(subject))
+            !one.can_end() || one.subjects().iter().any(|subject| lasting.contains(subject))
         });
     }
 
@@ -151,17 +141,12 @@ impl Compared {
             Self::Volumes(own) => (&mut own.judgement, &mut own.unjudged),
             Self::Tables(own) => (&mut own.judgement, &mut own.unjudged),
         };
-        unjudged
-            .iter_mut()
-            .for_each(|own| own.problems.retain(&is_kept));
+        unjudged.iter_mut().for_each(|own| own.problems.retain(&is_kept));
         judgement.iter_mut().for_each(|own| own.retain(&is_kept));
     }
 
     pub(crate) fn into_regressions(mut self) -> Regressions {
-        self.judgement()
-            .take()
-            .and_then(|judgement| judgement.worse)
-            .unwrap_or_default()
+        self.judgement().take().and_then(|judgement| judgement.worse).unwrap_or_default()
     }
 
     /// The answer about those new or suspected problems that `is_wanted`, without a gate. `None` if there are none.
@@ -178,9 +163,7 @@ impl Compared {
         };
         let mut compared = Self::of(evidence, request).ok()?;
         let worse = compared.judgement().as_mut()?.worse.as_mut()?;
-        worse
-            .problems
-            .retain(|one| one.standing <= Standing::Unknown && is_wanted(one));
+        worse.problems.retain(|one| one.standing <= Standing::Unknown && is_wanted(one));
         worse.coverage.missing.clear();
         (!worse.problems.is_empty()).then(|| compared.answer())
     }

@@ -148,10 +148,8 @@ impl Restore {
                 Some(version) => Some(version.file_stem(id)),
                 None => (after.file_of(id).or(before.file_of(id))).map(|file| file.name().into()),
             };
-            (restore.file_names).extend(
-                name.filter(|name| name != id)
-                    .map(|name| (id.into(), name.into())),
-            );
+            (restore.file_names)
+                .extend(name.filter(|name| name != id).map(|name| (id.into(), name.into())));
         }
         restore
     }
@@ -170,15 +168,8 @@ impl Restore {
             ..Self::default()
         };
         let ([before, after], counters) = (inputs.pair, &history.counters);
-        let copies = inputs
-            .extras
-            .into_iter()
-            .chain(inputs.earlier.map(|(_, extras)| extras));
-        let has_id = |topic: &str| {
-            copies
-                .clone()
-                .all(|extras| extras.topic_id(topic).is_some())
-        };
+        let copies = inputs.extras.into_iter().chain(inputs.earlier.map(|(_, extras)| extras));
+        let has_id = |topic: &str| copies.clone().all(|extras| extras.topic_id(topic).is_some());
         let changes = || offsets.lost.iter().chain(&offsets.reset);
         let mut harmed = BTreeMap::<&str, BTreeSet<i64>>::new();
         for change in changes() {
@@ -224,11 +215,7 @@ impl Restore {
                 restore.idle.insert(id.into());
             }
             let csv = restore.csv(id, rows, ignore, obstacle);
-            restore.add(
-                id,
-                csv,
-                !before.groups.get(id).is_some_and(Group::is_streams),
-            );
+            restore.add(id, csv, !before.groups.get(id).is_some_and(Group::is_streams));
         }
         restore
     }
@@ -243,10 +230,7 @@ impl Restore {
     ) -> String {
         let mut csv = String::new();
         for ((topic, partition), [before, after]) in rows {
-            let code = if after
-                .zip(before)
-                .is_some_and(|(after, before)| after < before)
-            {
+            let code = if after.zip(before).is_some_and(|(after, before)| after < before) {
                 registry::OFFSET_RESET
             } else {
                 registry::OFFSET_LOST
@@ -279,21 +263,13 @@ impl Restore {
 
     fn add(&mut self, id: &str, csv: String, is_listed: bool) {
         if !csv.is_empty() {
-            self.groups.push(GroupOffsets {
-                id: id.into(),
-                csv,
-                is_listed,
-            });
+            self.groups.push(GroupOffsets { id: id.into(), csv, is_listed });
         }
     }
 
     /// The number of groups that get a file, including those that are not cleared.
     pub(crate) fn group_count(&self) -> usize {
-        self.groups.len()
-            + self
-                .uncleared
-                .as_ref()
-                .map_or(0, |other| other.groups.len())
+        self.groups.len() + self.uncleared.as_ref().map_or(0, |other| other.groups.len())
     }
 
     pub(super) fn judgement(
@@ -309,13 +285,9 @@ impl Restore {
 
     /// A name for the directory that differs between incidents, as no file is ever overwritten.
     pub(crate) fn directory(&self) -> String {
-        let texts = self
-            .groups
-            .iter()
-            .flat_map(|group| [&*group.id, &group.csv]);
-        let hash = texts.fold(0_u32, |hash, text| {
-            hash.wrapping_mul(31) ^ fnv1a_32(text.as_bytes())
-        });
+        let texts = self.groups.iter().flat_map(|group| [&*group.id, &group.csv]);
+        let hash =
+            texts.fold(0_u32, |hash, text| hash.wrapping_mul(31) ^ fnv1a_32(text.as_bytes()));
         format!("restore-{hash:08x}")
     }
 
@@ -325,10 +297,7 @@ impl Restore {
         let files = self.uncleared.as_ref()?.files(locale).into_iter();
         Some(
             files
-                .map(|file| RestoreFile {
-                    name: format!("{UNCLEARED}/{}", file.name),
-                    ..file
-                })
+                .map(|file| RestoreFile { name: format!("{UNCLEARED}/{}", file.name), ..file })
                 .collect(),
         )
     }
@@ -350,10 +319,7 @@ impl Restore {
             let id = Some(&*group.id).filter(|id| *id != UNNAMED_GROUP);
             let id = Shell::new(&Target::default()).value(id, Variable::Group);
             let unlisted = if group.is_listed { "" } else { " unlisted" };
-            let stored = self
-                .file_names
-                .get(&group.id)
-                .map(|name| format!(" {}", word(name)));
+            let stored = self.file_names.get(&group.id).map(|name| format!(" {}", word(name)));
             script.extend([
                 "restore ",
                 &id,
@@ -392,25 +358,16 @@ fn with_restore_offsets<'c>(mut rows: Rows<'c>, history: &'c OffsetHistory, id: 
 pub(super) fn in_volumes<'c>(copies: [&'c Volume; 2], id: &str) -> Rows<'c> {
     paired(copies.map(|volume| {
         let file = volume.file_of(id).and_then(|file| file.content.loaded());
-        file.into_iter()
-            .flat_map(|file| &file.offsets)
-            .filter_map(|committed| {
-                let (topic, partition) = committed.place()?;
-                Some((
-                    (topic, partition.try_into().ok()?),
-                    committed.offset.try_into().ok(),
-                ))
-            })
+        file.into_iter().flat_map(|file| &file.offsets).filter_map(|committed| {
+            let (topic, partition) = committed.place()?;
+            Some(((topic, partition.try_into().ok()?), committed.offset.try_into().ok()))
+        })
     }))
 }
 
 pub(super) fn in_tables<'c>(copies: [&'c Tables; 2], id: &str) -> Rows<'c> {
     paired(copies.map(|tables| {
-        let rows = tables
-            .groups
-            .get(id)
-            .into_iter()
-            .flat_map(|group| &group.offsets);
+        let rows = tables.groups.get(id).into_iter().flat_map(|group| &group.offsets);
         rows.filter_map(|row| {
             let (topic, partition) = row.partition.as_ref()?;
             Some(((&**topic, *partition), row.committed))

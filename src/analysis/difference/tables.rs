@@ -38,29 +38,14 @@ impl ComparedTables {
         pair: [&Tables; 2],
         mut request: Request,
     ) -> Result<Self, Message> {
-        let Evidence {
-            interval_ms,
-            history,
-            ..
-        } = evidence;
+        let Evidence { interval_ms, history, .. } = evidence;
         let mut whole = pair;
-        let (mut earlier, mut extras) = (
-            evidence
-                .earlier
-                .and_then(|one| Some((one.tables()?, one.extras))),
-            evidence.extras(),
-        );
+        let (mut earlier, mut extras) =
+            (evidence.earlier.and_then(|one| Some((one.tables()?, one.extras))), evidence.extras());
         let ([before, after], [old_extras, new_extras]) = (whole, extras);
         // Only `worse` reports that the brokers have lost their data. Other conditions would pass it.
         let none = Extras::default();
-        require_same_cluster(
-            whole,
-            if request.fails_on_worse() {
-                extras
-            } else {
-                [&none; 2]
-            },
-        )?;
+        require_same_cluster(whole, if request.fails_on_worse() { extras } else { [&none; 2] })?;
         if let Some((earlier, earlier_extras)) = earlier {
             require_same_cluster([earlier, before], [earlier_extras, old_extras])?;
             // A group without rows has no time.
@@ -106,11 +91,7 @@ impl ComparedTables {
         let (changes, mut groups) = TableChanges::of(judged, interval_ms, |pair| {
             (
                 GroupLag::of(pair),
-                Consumption::of(
-                    pair,
-                    earlier.map(|(tables, _)| tables),
-                    request.asks_for_times,
-                ),
+                Consumption::of(pair, earlier.map(|(tables, _)| tables), request.asks_for_times),
             )
         });
         groups.sort_by_key(|(group, _)| group.rank());
@@ -133,13 +114,7 @@ impl ComparedTables {
         });
         offsets.exempt(ignore);
         let restore = Restore::of_tables(
-            &Inputs {
-                earlier,
-                pair: whole,
-                extras,
-                history: None,
-                recent: None,
-            },
+            &Inputs { earlier, pair: whole, extras, history: None, recent: None },
             history,
             &offsets,
             ignore,
@@ -161,11 +136,7 @@ impl ComparedTables {
             recent: evidence.recent.filter(|_| !request.is_redacted),
             is_guarded,
         };
-        let mut unjudged = Some(Regressions::of_tables(
-            facts,
-            consumption.into_iter(),
-            ignore,
-        ));
+        let mut unjudged = Some(Regressions::of_tables(facts, consumption.into_iter(), ignore));
         let judgement = conditions.map(|conditions| {
             let checked =
                 (conditions.has_others()).then(|| Checked::of_tables(conditions, facts, ignore));
@@ -180,25 +151,14 @@ impl ComparedTables {
                 changes.gaps.is_empty() && !changes.reversed,
             )
         });
-        Ok(Self {
-            changes,
-            groups,
-            offsets,
-            restore,
-            judgement,
-            unjudged,
-            request,
-        })
+        Ok(Self { changes, groups, offsets, restore, judgement, unjudged, request })
     }
 
     /// The answer.
     #[must_use]
     pub fn answer(&self) -> Answer {
         let judgement = self.judgement.as_ref();
-        let (judged, none) = (
-            judgement.and_then(|one| one.worse.as_ref()),
-            Regressions::default(),
-        );
+        let (judged, none) = (judgement.and_then(|one| one.worse.as_ref()), Regressions::default());
         let incident = Incident {
             worse: judged.or(self.unjudged.as_ref()).unwrap_or(&none),
             offsets: Some(&self.offsets),

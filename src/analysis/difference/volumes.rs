@@ -34,9 +34,7 @@ pub struct ComparedVolumes {
 impl ComparedVolumes {
     /// [`Compared::of`](super::Compared::of) for a caller that knows the system.
     pub fn of(evidence: Evidence<'_>, pair: [&Volume; 2], mut request: Request) -> Self {
-        let earlier = evidence
-            .earlier
-            .and_then(|one| Some((one.volume()?, one.extras)));
+        let earlier = evidence.earlier.and_then(|one| Some((one.volume()?, one.extras)));
         let (inputs, now) = (
             Inputs {
                 earlier,
@@ -51,14 +49,10 @@ impl ComparedVolumes {
         let (conditions, ignore) = (request.conditions.clone(), &mut request.ignore);
         let mut diff = LazyDiff::of(before, after);
         // A guard and the manifests know the order of the snapshots, even if the step has put older files back.
-        let times = inputs
-            .extras
-            .map(|extras| extras.time.map(WallTime::unix_ms));
+        let times = inputs.extras.map(|extras| extras.time.map(WallTime::unix_ms));
         diff.reversed &=
             inputs.history.is_none() && !matches!(times, [Some(old), Some(new)] if old < new);
-        let earlier = inputs
-            .earlier
-            .filter(|(earlier, _)| !is_older(before, earlier));
+        let earlier = inputs.earlier.filter(|(earlier, _)| !is_older(before, earlier));
         let [old_extras, new_extras] = inputs.extras;
         let history = match inputs.history {
             Some(history) => history,
@@ -85,10 +79,7 @@ impl ComparedVolumes {
             history,
             now,
             &mut request.ignore,
-            Wording {
-                is_redacted: request.is_redacted,
-                asks_for_times: request.asks_for_times,
-            },
+            Wording { is_redacted: request.is_redacted, asks_for_times: request.asks_for_times },
         );
         worse.seem_unrelated = evidence.before.seems_unrelated_to(evidence.after);
         let redaction = request.is_redacted.then(|| {
@@ -141,10 +132,7 @@ impl ComparedVolumes {
     pub fn answer(&self) -> Answer {
         let (offsets, redaction) = (self.offsets.as_ref(), self.redaction.as_deref());
         let judgement = self.judgement.as_ref();
-        let (judged, none) = (
-            judgement.and_then(|one| one.worse.as_ref()),
-            Regressions::default(),
-        );
+        let (judged, none) = (judgement.and_then(|one| one.worse.as_ref()), Regressions::default());
         let incident = Incident {
             worse: judged.or(self.unjudged.as_ref()).unwrap_or(&none),
             offsets,

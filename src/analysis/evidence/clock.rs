@@ -67,14 +67,10 @@ impl Clock {
     pub fn committing(&self, volume: &Volume) -> impl Iterator<Item = String> {
         let files = volume.groups.iter().chain(&volume.nested_groups);
         let recent = files.filter(|file| {
-            let age_ms = self
-                .written_ms(file.modified_ms)
-                .and_then(|ms| self.age_ms(ms));
+            let age_ms = self.written_ms(file.modified_ms).and_then(|ms| self.age_ms(ms));
             age_ms.is_none_or(|ms| ms.unsigned_abs() < COMMIT_MS_MAX)
         });
-        recent
-            .flat_map(|file| [Some(file.group_id.clone()), file.other_id()])
-            .flatten()
+        recent.flat_map(|file| [Some(file.group_id.clone()), file.other_id()]).flatten()
     }
 
     /// A lower bound on the time from `since_ms` to the snapshot, if the snapshot gives one.
@@ -104,10 +100,8 @@ fn shift_ms(volume: &Volume, written_ms: i64, now_ms: Option<i64>) -> Option<i64
     }
     // An edit by hand changes the file's time, and not `generatedAt`. A file server whose clock
     // were that far ahead would give the last write a time after the snapshot.
-    let lead = volume
-        .newest_modified_ms
-        .zip(now_ms)
-        .map(|(newest, now)| now.saturating_sub(newest));
+    let lead =
+        volume.newest_modified_ms.zip(now_ms).map(|(newest, now)| now.saturating_sub(newest));
     let is_current = lead.is_some_and(|ms| (-PRECISION_MS..SILENCE_MIN_MS).contains(&ms));
     // A snapshot that replaces the times gives all files nearly the same one, and none from before `generatedAt`.
     let times = || volume.groups.iter().filter_map(|file| file.modified_ms);

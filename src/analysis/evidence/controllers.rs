@@ -26,9 +26,7 @@ impl Controllers {
     pub fn of(extras: &Extras) -> Option<Self> {
         let quorum = extras.quorum.as_ref()?;
         let (id, leader) = quorum.leader()?;
-        let oldest_ms = leader
-            .caught_up_ms
-            .map(|ms| ms.saturating_sub(BEHIND_MS_MIN));
+        let oldest_ms = leader.caught_up_ms.map(|ms| ms.saturating_sub(BEHIND_MS_MIN));
         let is_behind = |voter: &Voter| {
             voter.end_offset.is_none()
                 || oldest_ms.is_some_and(|oldest| voter.caught_up_ms.is_none_or(|ms| ms < oldest))
@@ -41,17 +39,11 @@ impl Controllers {
                     node == *id && own.directory != voter.directory && !is_behind(own)
                 })
         };
-        let directories = quorum
-            .voters
-            .iter()
-            .filter_map(|(id, voter)| Some((*id, voter.directory.clone()?)));
+        let directories =
+            quorum.voters.iter().filter_map(|(id, voter)| Some((*id, voter.directory.clone()?)));
         Some(Self {
             directories: directories.collect(),
-            replaced: behind
-                .clone()
-                .filter(has_new_disk)
-                .map(|(id, _)| *id)
-                .collect(),
+            replaced: behind.clone().filter(has_new_disk).map(|(id, _)| *id).collect(),
             leader: *id,
             voters: quorum.voters.keys().copied().collect(),
             behind: behind.map(|(id, _)| *id).collect(),

@@ -22,10 +22,7 @@ localize_fields!(Coverage: read, missing, assumed);
 
 impl Coverage {
     pub(crate) fn messages_mut(&mut self) -> impl Iterator<Item = &mut Message> {
-        self.read
-            .iter_mut()
-            .chain(&mut self.missing)
-            .chain(&mut self.assumed)
+        self.read.iter_mut().chain(&mut self.missing).chain(&mut self.assumed)
     }
 
     /// Adds the sentences of another that it lacks.
@@ -35,11 +32,7 @@ impl Coverage {
             (&mut self.missing, &other.missing),
             (&mut self.assumed, &other.assumed),
         ] {
-            let new = Vec::from_iter(
-                more.iter()
-                    .filter(|message| !all.contains(message))
-                    .cloned(),
-            );
+            let new = Vec::from_iter(more.iter().filter(|message| !all.contains(message)).cloned());
             all.extend(new);
         }
     }

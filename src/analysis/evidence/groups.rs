@@ -39,10 +39,7 @@ impl GroupRef {
         let rows = rows(volume);
         let mut files = (0..).zip(&volume.groups).peekable();
         let mut all = Vec::with_capacity(Self::count_hint(volume));
-        let file_only = |(at, _): (u32, &GroupFile)| Self {
-            file: Some(at),
-            entries: None,
-        };
+        let file_only = |(at, _): (u32, &GroupFile)| Self { file: Some(at), entries: None };
         for entries in entries_by_group(rows) {
             let id = id(rows, entries.first);
             while let Some(file) = files.next_if(|(_, file)| *file.group_id < *id) {
@@ -69,11 +66,7 @@ impl GroupRef {
         let named = self.entries.map(|entries| id(rows, entries.first));
         let file = self.file.and_then(|at| volume.file_at(at));
         let id = named.or(file.map(|file| file.group_id.as_str()));
-        Group {
-            id: id.unwrap_or_default(),
-            file,
-            entries: self.entries,
-        }
+        Group { id: id.unwrap_or_default(), file, entries: self.entries }
     }
 }
 
@@ -94,9 +87,7 @@ pub(crate) fn entries_by_group(rows: &[GroupEntry]) -> Vec<EntryIndexes> {
 }
 
 fn rows(volume: &Volume) -> &[GroupEntry] {
-    volume
-        .accepted()
-        .map_or(&[], |assignment| assignment.consumer_groups.as_slice())
+    volume.accepted().map_or(&[], |assignment| assignment.consumer_groups.as_slice())
 }
 
 fn id(rows: &[GroupEntry], at: u32) -> &str {

@@ -37,9 +37,7 @@ pub(crate) const LAG_MIN: u64 = 100;
 /// The routing view of the accepted assignment under the default rules.
 #[must_use]
 pub fn view_of(volume: &Volume) -> Option<View> {
-    volume
-        .accepted()
-        .map(|assignment| View::new(assignment.clone(), &Rules::default()))
+    volume.accepted().map(|assignment| View::new(assignment.clone(), &Rules::default()))
 }
 
 /// Ids of all groups with an entry or a file, sorted by their bytes, each once.
@@ -91,27 +89,16 @@ pub struct Evidence<'a> {
 
 impl<'a> Snapshot<'a> {
     pub const fn of_volume(volume: &'a Volume, extras: &'a Extras) -> Self {
-        Self {
-            contents: Contents::Kaas(volume),
-            extras,
-            time: extras.time,
-        }
+        Self { contents: Contents::Kaas(volume), extras, time: extras.time }
     }
 
     pub const fn of_tables(tables: &'a Tables, extras: &'a Extras) -> Self {
-        Self {
-            contents: Contents::Kafka(tables),
-            extras,
-            time: extras.time,
-        }
+        Self { contents: Contents::Kafka(tables), extras, time: extras.time }
     }
 
     /// Replaces its time, if one is given.
     pub fn at(self, time: Option<WallTime>) -> Self {
-        Self {
-            time: time.or(self.time),
-            ..self
-        }
+        Self { time: time.or(self.time), ..self }
     }
 
     pub const fn volume(self) -> Option<&'a Volume> {
@@ -145,21 +132,14 @@ impl<'a> Snapshot<'a> {
     /// Whether both are volumes with groups and topics, but have none in common, and no manifests show that they are of one cluster.
     pub fn seems_unrelated_to(self, other: Self) -> bool {
         let have_manifests = self.extras.source.is_some() && other.extras.source.is_some();
-        let Some(volumes) = self
-            .volume()
-            .zip(other.volume())
-            .filter(|_| !have_manifests)
-            .map(<[_; 2]>::from)
+        let Some(volumes) =
+            self.volume().zip(other.volume()).filter(|_| !have_manifests).map(<[_; 2]>::from)
         else {
             return false;
         };
         let topics = |volume: &'a Volume| {
             BTreeSet::from_iter(
-                volume
-                    .accepted()
-                    .iter()
-                    .flat_map(|one| &one.partitions)
-                    .map(|row| &*row.topic),
+                volume.accepted().iter().flat_map(|one| &one.partitions).map(|row| &*row.topic),
             )
         };
         let are_apart = |[own, other]: [BTreeSet<&str>; 2]| {
@@ -179,10 +159,7 @@ impl<'a> Snapshot<'a> {
                 tables.is_some_and(|tables| !tables.groups.is_empty()),
             ]
         };
-        parts(self)
-            .into_iter()
-            .zip(parts(other))
-            .any(|(own, theirs)| own && !theirs)
+        parts(self).into_iter().zip(parts(other)).any(|(own, theirs)| own && !theirs)
     }
 
     /// Whether it is known to be from before the other. Without times, the contents decide.
@@ -202,14 +179,7 @@ impl<'a> Snapshot<'a> {
 
 impl<'a> Evidence<'a> {
     pub const fn of(before: Snapshot<'a>, after: Snapshot<'a>) -> Self {
-        Self {
-            earlier: None,
-            before,
-            after,
-            recent: None,
-            interval_ms: None,
-            history: None,
-        }
+        Self { earlier: None, before, after, recent: None, interval_ms: None, history: None }
     }
 
     /// # Errors

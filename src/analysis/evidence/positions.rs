@@ -23,24 +23,11 @@ pub struct Position {
 }
 
 impl<'c> Positions<'c> {
-    pub fn of(
-        Snapshot {
-            contents,
-            extras,
-            time,
-        }: Snapshot<'c>,
-    ) -> Self {
-        let mut all = Self {
-            contents: Some(contents),
-            ..Self::default()
-        };
+    pub fn of(Snapshot { contents, extras, time }: Snapshot<'c>) -> Self {
+        let mut all = Self { contents: Some(contents), ..Self::default() };
         match contents {
             Contents::Kafka(tables) => {
-                all.time_ms = tables
-                    .groups
-                    .values()
-                    .filter_map(|group| group.time_ms)
-                    .max();
+                all.time_ms = tables.groups.values().filter_map(|group| group.time_ms).max();
                 for row in tables.groups.values().flat_map(|group| &group.offsets) {
                     if let (Some((topic, index)), Some(end)) = (&row.partition, row.end) {
                         all.raise(topic, *index, end);
@@ -54,10 +41,7 @@ impl<'c> Positions<'c> {
             }
             Contents::Kaas(volume) => {
                 all.time_ms = time.map(|time| time.unix_ms());
-                let files = volume
-                    .groups
-                    .iter()
-                    .filter_map(|file| file.content.loaded());
+                let files = volume.groups.iter().filter_map(|file| file.content.loaded());
                 for (topic, index, offset) in files.flat_map(committed) {
                     *all.raise(topic, index, offset).readers.get_or_insert(0) += 1;
                 }
@@ -72,22 +56,13 @@ impl<'c> Positions<'c> {
     }
 
     fn raise(&mut self, topic: &'c str, index: u32, offset: u64) -> &mut Position {
-        let position = self
-            .topics
-            .entry(topic)
-            .or_default()
-            .entry(index)
-            .or_default();
+        let position = self.topics.entry(topic).or_default().entry(index).or_default();
         position.offset = offset.max(position.offset);
         position
     }
 
     fn lead(&mut self, topic: &str, index: u32, leader: impl FnOnce() -> Option<String>) {
-        if let Some(position) = self
-            .topics
-            .get_mut(topic)
-            .and_then(|own| own.get_mut(&index))
-        {
+        if let Some(position) = self.topics.get_mut(topic).and_then(|own| own.get_mut(&index)) {
             position.leader = leader();
         }
     }
@@ -114,10 +89,8 @@ impl<'c> Positions<'c> {
                 let reads = |file: &OffsetsFile| {
                     committed(file).any(|(topic, index, _)| is_wanted(topic, index))
                 };
-                let files = volume
-                    .groups
-                    .iter()
-                    .filter(|file| file.content.loaded().is_some_and(reads));
+                let files =
+                    volume.groups.iter().filter(|file| file.content.loaded().is_some_and(reads));
                 files.map(|file| file.group_id.clone()).collect()
             }
             None => Vec::new(),

@@ -80,9 +80,7 @@ impl State {
     pub fn without_one_of(in_sync: usize, min_isr: Option<u32>) -> Option<Self> {
         match u32_of(in_sync) {
             1 => Some(Self::Offline),
-            count => min_isr
-                .is_some_and(|min| count <= min)
-                .then_some(Self::BelowMinIsr),
+            count => min_isr.is_some_and(|min| count <= min).then_some(Self::BelowMinIsr),
         }
     }
 }
@@ -100,10 +98,8 @@ impl Replicas {
         let listed = extras.under_replicated.iter().flatten();
         let mut listed = BTreeMap::from_iter(listed.map(|(name, row)| ((name, row.index), row)));
         let (mut partitions, mut throttles) = (Vec::new(), Vec::new());
-        for (name, topic) in offsets
-            .map(|topic| (&offsets_name, topic))
-            .into_iter()
-            .chain(&extras.topics)
+        for (name, topic) in
+            offsets.map(|topic| (&offsets_name, topic)).into_iter().chain(&extras.topics)
         {
             throttles.extend((!topic.throttles().is_empty()).then(|| Throttle {
                 topic: name.clone(),
@@ -111,10 +107,7 @@ impl Replicas {
                 settings: topic.throttles().to_vec(),
             }));
             for described in &topic.partitions {
-                let mut row = listed
-                    .remove(&(name, described.index))
-                    .unwrap_or(described)
-                    .clone();
+                let mut row = listed.remove(&(name, described.index)).unwrap_or(described).clone();
                 row.min_isr = described.min_isr.or_else(|| default_min_isr(topic));
                 partitions.push(Partition::new(name, row, topic.roles(described.index)));
             }
@@ -124,9 +117,7 @@ impl Replicas {
         throttles.retain(|throttle| moving.iter().all(|one| one.topic != throttle.topic));
         let is_complete = extras.has_all_topics && listed.is_empty();
         partitions.extend(
-            listed
-                .into_iter()
-                .map(|((name, _), row)| Partition::new(name, row.clone(), None)),
+            listed.into_iter().map(|((name, _), row)| Partition::new(name, row.clone(), None)),
         );
 
         let (mut brokers, mut running) = (tables.brokers(), tables.running_brokers());
@@ -157,10 +148,7 @@ impl Replicas {
 
     /// The first few throttles of these topics.
     pub(crate) fn throttles_of(&self, topics: &BTreeSet<&str>) -> Vec<Throttle> {
-        let own = self
-            .throttles
-            .iter()
-            .filter(|one| topics.contains(&*one.topic));
+        let own = self.throttles.iter().filter(|one| topics.contains(&*one.topic));
         own.take(THROTTLES_MAX).cloned().collect()
     }
 }
@@ -240,9 +228,6 @@ pub fn last_in_sync<'r>(
 pub fn readers(tables: &Tables, topics: &BTreeSet<&str>) -> Vec<String> {
     let is_read =
         |row: &Offset| matches!(&row.partition, Some((topic, _)) if topics.contains(&**topic));
-    let groups = tables
-        .groups
-        .iter()
-        .filter(|(_, group)| group.offsets.iter().any(is_read));
+    let groups = tables.groups.iter().filter(|(_, group)| group.offsets.iter().any(is_read));
     groups.map(|(id, _)| id.clone()).collect()
 }

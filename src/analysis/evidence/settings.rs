@@ -20,11 +20,7 @@ const LIMITS: [(&str, i64); 7] = [
 
 /// A value is `None` if it is Kafka's default.
 pub fn is_dangerous(field: &str, values: &[Option<String>; 2]) -> bool {
-    let or = |default| {
-        values
-            .each_ref()
-            .map(|value| value.as_deref().unwrap_or(default))
-    };
+    let or = |default| values.each_ref().map(|value| value.as_deref().unwrap_or(default));
     match field {
         "min.insync.replicas" => matches!(or("1"), [old, new] if old != new),
         "unclean.leader.election.enable" => matches!(or("false"), [_, "true"]),
@@ -34,9 +30,7 @@ pub fn is_dangerous(field: &str, values: &[Option<String>; 2]) -> bool {
         }
         _ => LIMITS.iter().any(|(name, default)| {
             let limit = |value: &Option<String>| {
-                let limit = value
-                    .as_ref()
-                    .map_or(Some(*default), |text| text.parse().ok())?;
+                let limit = value.as_ref().map_or(Some(*default), |text| text.parse().ok())?;
                 Some(u64::try_from(limit).unwrap_or(u64::MAX))
             };
             *name == field
@@ -60,10 +54,7 @@ const DEFAULTS: [(&str, &[(&str, i64)]); 4] = [
     ),
     ("retention.bytes", &[("log.retention.bytes", 1)]),
     ("cleanup.policy", &[("log.cleanup.policy", 1)]),
-    (
-        "unclean.leader.election.enable",
-        &[("unclean.leader.election.enable", 1)],
-    ),
+    ("unclean.leader.election.enable", &[("unclean.leader.election.enable", 1)]),
 ];
 
 /// The name of the broker's setting that decides `field` for a topic without its own value, and the value that the topic gets.
@@ -71,9 +62,7 @@ pub fn default_of(field: &str, broker: &Settings) -> Option<(&'static str, Strin
     let (_, names) = DEFAULTS.iter().find(|(own, _)| *own == field)?;
     names.iter().find_map(|(name, unit)| {
         let value = broker.get(*name).filter(|value| *value != "null")?;
-        let scaled = value
-            .parse()
-            .map(|count: i64| count.saturating_mul(*unit).to_string());
+        let scaled = value.parse().map(|count: i64| count.saturating_mul(*unit).to_string());
         Some((*name, scaled.unwrap_or_else(|_| value.clone())))
     })
 }
@@ -149,10 +138,7 @@ mod tests {
             let changes = |values: [Option<&str>; 2]| {
                 is_dangerous(field, &values.map(|value| value.map(str::to_owned)))
             };
-            assert!(
-                changes([safer, riskier]) && !changes([riskier, safer]),
-                "{field}"
-            );
+            assert!(changes([safer, riskier]) && !changes([riskier, safer]), "{field}");
         }
         assert!(!is_dangerous("segment.bytes", &[None, Some("1024".into())]));
     }

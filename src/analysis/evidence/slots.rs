@@ -19,11 +19,7 @@ pub(crate) struct SlotCount {
 
 impl SlotCount {
     pub fn of(volume: &Volume, given: Option<NonZeroU32>) -> Self {
-        let known = |count| Self {
-            count,
-            is_known: true,
-            is_inferred: false,
-        };
+        let known = |count| Self { count, is_known: true, is_inferred: false };
         given.map_or_else(|| Self::infer(volume), known)
     }
 
@@ -43,11 +39,7 @@ impl SlotCount {
             (explained.count(), highest < Some(count.get()))
         };
         let mut best_fit = fit(TXN_SLOTS);
-        let mut best = Self {
-            count: TXN_SLOTS,
-            is_known: best_fit.0 > 0,
-            is_inferred: true,
-        };
+        let mut best = Self { count: TXN_SLOTS, is_known: best_fit.0 > 0, is_inferred: true };
         if best_fit == (entries.len(), true) {
             return best;
         }
@@ -65,11 +57,7 @@ impl SlotCount {
 /// The hash and slot of transactional ids, taken evenly from all slot files.
 fn sample(volume: &Volume) -> Vec<(u32, u32)> {
     let entries = volume.slots.iter().flat_map(|file| {
-        let entries = file
-            .content
-            .loaded()
-            .into_iter()
-            .flat_map(|slot| &slot.entries);
+        let entries = file.content.loaded().into_iter().flat_map(|slot| &slot.entries);
         entries.map(|(id, _)| (fnv1a_32(id.as_bytes()), file.slot))
     });
     let step = entries.clone().count() / SAMPLE_MAX + 1;

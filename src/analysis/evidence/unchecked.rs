@@ -112,10 +112,7 @@ impl Unchecked {
 
     /// Whether a table was given but could not be read.
     pub(crate) const fn is_unread(&self) -> bool {
-        matches!(
-            self,
-            Self::FailedCommand(_) | Self::UnreadLine(_) | Self::MoreUnreadLines { .. }
-        )
+        matches!(self, Self::FailedCommand(_) | Self::UnreadLine(_) | Self::MoreUnreadLines { .. })
     }
 
     /// Whether the same kind of input is lacking, in whichever lines or groups.

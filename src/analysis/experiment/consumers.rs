@@ -74,12 +74,7 @@ impl ConsumerExperiment {
             })
         })
         .await?;
-        Ok(Self {
-            ranking: table.ranking(METRIC),
-            table,
-            opposite,
-            turn,
-        })
+        Ok(Self { ranking: table.ranking(METRIC), table, opposite, turn })
     }
 
     /// Whether a variant is clearly worse than another.
@@ -99,8 +94,7 @@ impl ConsumerExperiment {
         } else if winners.contains(&worst) {
             Standing::Tie(worst)
         } else {
-            self.rival(winners)
-                .map_or(Standing::Clear(worst), Standing::Depends)
+            self.rival(winners).map_or(Standing::Clear(worst), Standing::Depends)
         };
         Some((best, standing))
     }

@@ -61,18 +61,12 @@ impl Measured {
     }
 
     pub(super) const fn give_or_take(self, most: u64) -> Self {
-        Self {
-            noise: Noise::Within(most),
-            ..self
-        }
+        Self { noise: Noise::Within(most), ..self }
     }
 
     /// Only whether it is 0 says anything about the variant.
     pub(super) const fn by_chance(self) -> Self {
-        Self {
-            noise: Noise::Any,
-            ..self
-        }
+        Self { noise: Noise::Any, ..self }
     }
 
     pub(super) fn in_this_run_if(self, applies: bool) -> Self {
@@ -101,11 +95,7 @@ impl Measured {
         Some(Self {
             range: [runs.first()?.value, runs.last()?.value],
             bound: runs.iter().map(|run| run.bound).max()?,
-            noise: if runs.len() > 1 {
-                Noise::None
-            } else {
-                median.noise
-            },
+            noise: if runs.len() > 1 { Noise::None } else { median.noise },
             ..median
         })
     }
@@ -142,9 +132,7 @@ impl Measured {
     /// `Equal` unless one is [clearly below](Self::is_clearly_below) the other.
     #[must_use]
     pub fn compared_with(self, other: Self) -> Ordering {
-        other
-            .is_clearly_below(self)
-            .cmp(&self.is_clearly_below(other))
+        other.is_clearly_below(self).cmp(&self.is_clearly_below(other))
     }
 
     /// As a cell of a table. A period that has not ended shows no duration, and scripts get its length so far.
@@ -155,9 +143,7 @@ impl Measured {
             (_, [low, high]) if low == high => Amount::count(low),
             (_, [low, high]) => Amount::range(
                 [low, high],
-                Message::new(keys::COST_RANGE)
-                    .with("low", low)
-                    .with("high", high),
+                Message::new(keys::COST_RANGE).with("low", low).with("high", high),
             ),
         };
         match (self.bound, self.unit) {
@@ -194,10 +180,7 @@ mod tests {
     fn what_has_not_ended_is_never_better() {
         let open = pause(1_000).open_if(true);
         assert_eq!(open.compared_with(pause(60_000)), Ordering::Greater);
-        assert_eq!(
-            open.compared_with(pause(60_000).open_if(true)),
-            Ordering::Equal
-        );
+        assert_eq!(open.compared_with(pause(60_000).open_if(true)), Ordering::Equal);
     }
 
     #[test]

@@ -135,12 +135,7 @@ struct Declaration {
 type Query = fn(&Trace) -> Option<Measured>;
 
 const fn of_run(label: Key, unit: Unit, weight: Weight, query: Query) -> Declaration {
-    Declaration {
-        label,
-        unit,
-        weight,
-        query,
-    }
+    Declaration { label, unit, weight, query }
 }
 
 /// A figure that comes from snapshots, logs or other metrics, and ranks nothing.
@@ -156,28 +151,23 @@ impl Metric {
             Self::OffsetsAtRisk => of_run(keys::COST_OFFSETS_AT_RISK, Count, Lasting, |trace| {
                 count(trace.coordination.at_risk)
             }),
-            Self::OffsetsAtRiskWithAssign => of_run(
-                keys::COST_OFFSETS_AT_RISK_WITH_ASSIGN,
-                Count,
-                Lasting,
-                |trace| count(trace.coordination.at_risk_with_assign),
-            ),
-            Self::GroupsWithLostOffsets => of_run(
-                keys::COST_GROUPS_WITH_LOST_OFFSETS,
-                Count,
-                Lasting,
-                |trace| count(Some(trace.lost.len())),
-            ),
+            Self::OffsetsAtRiskWithAssign => {
+                of_run(keys::COST_OFFSETS_AT_RISK_WITH_ASSIGN, Count, Lasting, |trace| {
+                    count(trace.coordination.at_risk_with_assign)
+                })
+            }
+            Self::GroupsWithLostOffsets => {
+                of_run(keys::COST_GROUPS_WITH_LOST_OFFSETS, Count, Lasting, |trace| {
+                    count(Some(trace.lost.len()))
+                })
+            }
             Self::LostOffsets => of_run(keys::COST_LOST_OFFSETS, Count, Lasting, |trace| {
                 Some(Measured::exact(trace.marks.as_ref()?.lost_offsets))
             }),
             Self::Skipped => of_run(keys::COST_SKIPPED, Count, Lasting, Trace::skipped),
             Self::FailedConsumers => of_run(keys::COST_FAILED_CONSUMERS, Count, Lasting, |trace| {
                 count(Some(
-                    trace
-                        .marks
-                        .as_ref()
-                        .map_or(trace.stopped.len(), |marks| marks.unstable),
+                    trace.marks.as_ref().map_or(trace.stopped.len(), |marks| marks.unstable),
                 ))
             }),
             Self::UnservedGroups => of_run(keys::DIFF_COST_UNSERVED, Count, Lasting, |trace| {
@@ -190,13 +180,7 @@ impl Metric {
             }
             Self::IdleBrokers => of_run(keys::COST_IDLE_BROKERS, Count, Balance, |trace| {
                 count(Some(
-                    trace
-                        .coordination
-                        .loads
-                        .as_ref()?
-                        .iter()
-                        .filter(|load| **load == 0)
-                        .count(),
+                    trace.coordination.loads.as_ref()?.iter().filter(|load| **load == 0).count(),
                 ))
             }),
             Self::BusiestAfterwards => {
@@ -213,15 +197,15 @@ impl Metric {
                     ))
                 })
             }
-            Self::Moves => of_run(keys::COST_MOVES, Count, Moves, |trace| {
-                placed(trace.coordination.moves)
-            }),
+            Self::Moves => {
+                of_run(keys::COST_MOVES, Count, Moves, |trace| placed(trace.coordination.moves))
+            }
             Self::StaleGroups => of_run(keys::COST_STALE_GROUPS, Count, Balance, |trace| {
                 count(trace.coordination.stale)
             }),
-            Self::Busiest => of_run(keys::COST_BUSIEST, Count, Balance, |trace| {
-                placed(trace.coordination.peak)
-            }),
+            Self::Busiest => {
+                of_run(keys::COST_BUSIEST, Count, Balance, |trace| placed(trace.coordination.peak))
+            }
             Self::DroppedGroups => of_run(keys::COST_DROPPED_GROUPS, Count, Balance, |trace| {
                 count(trace.coordination.dropped)
             }),
@@ -239,27 +223,18 @@ impl Metric {
             Self::Interrupted => of_run(keys::COST_INTERRUPTED, PartitionSeconds, Pause, |trace| {
                 trace.paused(|all| all.unconsumed_ms + all.stalled_ms)
             }),
-            Self::Unconsumed => of_run(
-                keys::COST_UNCONSUMED,
-                PartitionSeconds,
-                Pause,
-                Trace::unconsumed,
-            ),
+            Self::Unconsumed => {
+                of_run(keys::COST_UNCONSUMED, PartitionSeconds, Pause, Trace::unconsumed)
+            }
             Self::Stalled => of_run(keys::COST_STALLED, PartitionSeconds, Pause, Trace::stalled),
-            Self::TwoOwners => of_run(
-                keys::COST_TWO_OWNERS,
-                PartitionSeconds,
-                Pause,
-                Trace::two_owners,
-            ),
+            Self::TwoOwners => {
+                of_run(keys::COST_TWO_OWNERS, PartitionSeconds, Pause, Trace::two_owners)
+            }
             Self::LongestOutage => of_run(keys::COST_OUTAGE, Ms, Pause, Trace::longest_outage),
             Self::Repeated => of_run(keys::COST_REPEATED, Count, Repeats, Trace::repeated),
-            Self::RepeatedPerMove => of_run(
-                keys::COST_REPEATED_PER_MOVE,
-                Count,
-                Repeats,
-                Trace::repeated_per_move,
-            ),
+            Self::RepeatedPerMove => {
+                of_run(keys::COST_REPEATED_PER_MOVE, Count, Repeats, Trace::repeated_per_move)
+            }
             Self::Rebalances => of_run(keys::COST_REBALANCES, Count, Moves, |trace| {
                 Some(Measured::exact(trace.marks.as_ref()?.rebalances))
             }),

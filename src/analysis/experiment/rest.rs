@@ -15,10 +15,8 @@ fn running(simulation: &Simulation) -> impl Iterator<Item = &Consumer> {
 pub fn is_stable(simulation: &Simulation, group: &str) -> bool {
     let own =
         Vec::from_iter(running(simulation).filter(|consumer| *consumer.settings().group == *group));
-    let members = simulation
-        .cluster()
-        .resident_group(group)
-        .map_or(0, |group| group.member_count());
+    let members =
+        simulation.cluster().resident_group(group).map_or(0, |group| group.member_count());
     members == own.len()
         && own.iter().all(|consumer| consumer.state() == State::Stable)
         && (own.is_empty() || simulation.clients().unconsumed(group) == 0)
@@ -38,9 +36,6 @@ pub fn has_committed(simulation: &Simulation) -> bool {
     let knowing = running(simulation).filter(|own| own.positions().commits().next().is_some());
     let known = BTreeSet::from_iter(knowing.map(|consumer| &consumer.settings().group));
     groups.difference(&known).all(|id| {
-        simulation
-            .cluster()
-            .resident_group(id)
-            .is_some_and(|group| !group.offsets().is_empty())
+        simulation.cluster().resident_group(id).is_some_and(|group| !group.offsets().is_empty())
     })
 }

@@ -34,28 +34,18 @@ pub struct Ranking {
 impl Column {
     /// A variant that has run once.
     pub fn of(name: impl Into<Message>, side: impl Into<Option<Side>>, trace: Trace) -> Self {
-        Self {
-            name: name.into(),
-            side: side.into(),
-            runs: vec![trace],
-        }
+        Self { name: name.into(), side: side.into(), runs: vec![trace] }
     }
 
     /// `None` unless every run shows it.
     #[must_use]
     pub fn measured(&self, metric: Metric) -> Option<Measured> {
-        Measured::of_runs(
-            self.runs
-                .iter()
-                .map(|run| metric.of(run))
-                .collect::<Option<_>>()?,
-        )
+        Measured::of_runs(self.runs.iter().map(|run| metric.of(run)).collect::<Option<_>>()?)
     }
 
     #[must_use]
     pub fn amount(&self, metric: Metric) -> Amount {
-        self.measured(metric)
-            .map_or_else(Amount::unknown, Measured::amount)
+        self.measured(metric).map_or_else(Amount::unknown, Measured::amount)
     }
 
     /// The index of a run in which the metric has not ended, or else of the median run.
@@ -87,8 +77,7 @@ impl Table {
         let both = self.measured(one, metric).zip(self.measured(other, metric));
         // Without a rebalance, a variant has no part in when a partition gets its owner.
         let is_idle = |column| {
-            self.measured(column, Metric::Rebalances)
-                .is_some_and(|count| count.value == 0)
+            self.measured(column, Metric::Rebalances).is_some_and(|count| count.value == 0)
         };
         let is_moot = metric == Metric::Unconsumed && is_idle(one) && is_idle(other);
         both.is_some_and(|(one, other)| one.is_clearly_below(other)) && !is_moot
@@ -97,27 +86,15 @@ impl Table {
     #[must_use]
     pub fn ranking(&self, metric: Metric) -> Ranking {
         let values = (0..self.columns.len()).filter_map(|index| {
-            Some((
-                self.measured(index, metric)
-                    .filter(|own| own.has_ended())?
-                    .value,
-                index,
-            ))
+            Some((self.measured(index, metric).filter(|own| own.has_ended())?.value, index))
         });
         let mut values = Vec::from_iter(values);
         values.sort();
         let order = Vec::from_iter(values.into_iter().map(|(_, index)| index));
-        let is_beaten = |index| {
-            order
-                .first()
-                .is_some_and(|best| self.is_clearly_better(metric, *best, index))
-        };
+        let is_beaten =
+            |index| order.first().is_some_and(|best| self.is_clearly_better(metric, *best, index));
         Ranking {
-            winners: order
-                .iter()
-                .copied()
-                .filter(|index| !is_beaten(*index))
-                .collect(),
+            winners: order.iter().copied().filter(|index| !is_beaten(*index)).collect(),
             order,
         }
     }
@@ -125,24 +102,12 @@ impl Table {
     /// The columns, with a row for each metric. Its flag says whether readers see it.
     pub fn costs(&self, rows: impl IntoIterator<Item = (Metric, bool)>) -> Costs {
         let mut costs = Costs {
-            columns: self
-                .columns
-                .iter()
-                .map(|column| column.name.clone())
-                .collect(),
-            sides: self
-                .columns
-                .iter()
-                .filter_map(|column| column.side)
-                .collect(),
+            columns: self.columns.iter().map(|column| column.name.clone()).collect(),
+            sides: self.columns.iter().filter_map(|column| column.side).collect(),
             ..Costs::default()
         };
         for (metric, is_shown) in rows {
-            costs.record(
-                is_shown,
-                metric,
-                self.columns.iter().map(|column| column.amount(metric)),
-            );
+            costs.record(is_shown, metric, self.columns.iter().map(|column| column.amount(metric)));
         }
         costs
     }
@@ -150,8 +115,6 @@ impl Table {
 
 impl FromIterator<Column> for Table {
     fn from_iter<I: IntoIterator<Item = Column>>(columns: I) -> Self {
-        Self {
-            columns: Vec::from_iter(columns),
-        }
+        Self { columns: Vec::from_iter(columns) }
     }
 }

@@ -93,9 +93,7 @@ impl Trace {
             .filter(|(_, own)| matches!(own.state(), State::Dead | State::Fenced));
         Self {
             marks: Some(marks),
-            stopped: ended
-                .filter_map(|(id, own)| Some((id.clone(), own.last_error()?)))
-                .collect(),
+            stopped: ended.filter_map(|(id, own)| Some((id.clone(), own.last_error()?))).collect(),
             ..Self::default()
         }
     }
@@ -128,18 +126,12 @@ impl Trace {
     }
 
     pub(super) fn longest_pause(&self) -> Option<Measured> {
-        Some(
-            self.paused(Disruption::longest_ms)?
-                .give_or_take(HEARTBEAT_MS),
-        )
+        Some(self.paused(Disruption::longest_ms)?.give_or_take(HEARTBEAT_MS))
     }
 
     pub(super) fn unconsumed(&self) -> Option<Measured> {
         match &self.marks {
-            Some(marks) => Some(
-                self.waited(marks.impact.unconsumed_ms)
-                    .give_or_take(HEARTBEAT_MS),
-            ),
+            Some(marks) => Some(self.waited(marks.impact.unconsumed_ms).give_or_take(HEARTBEAT_MS)),
             None => self.paused(|all| all.unconsumed_ms),
         }
     }
@@ -152,10 +144,7 @@ impl Trace {
 
     pub(super) fn longest_outage(&self) -> Option<Measured> {
         let time = Measured::exact(self.coordination.outage_ms?);
-        Some(
-            time.give_or_take(POLL_WAIT_MS)
-                .open_if(self.unavailable.0 > 0),
-        )
+        Some(time.give_or_take(POLL_WAIT_MS).open_if(self.unavailable.0 > 0))
     }
 
     /// Without the failover, what it would repeat and skip is not known.
@@ -178,10 +167,7 @@ impl Trace {
     }
 
     pub(super) fn repeated_per_move(&self) -> Option<Measured> {
-        let count = self
-            .repeated()?
-            .value
-            .checked_div(u64_of(self.coordination.moves?))?;
+        let count = self.repeated()?.value.checked_div(u64_of(self.coordination.moves?))?;
         Some(Measured::exact(count).give_or_take(0))
     }
 }
@@ -190,10 +176,7 @@ impl Marks {
     fn add(&mut self, event: &Event) {
         self.exceeded_poll_interval |= event.because.timer() == Some(Timer::MaxPollInterval);
         match &event.what {
-            EventKind::StateChanged {
-                to: GroupState::CompletingRebalance,
-                ..
-            }
+            EventKind::StateChanged { to: GroupState::CompletingRebalance, .. }
             | EventKind::TargetAssigned { .. } => self.rebalances += 1,
             EventKind::PartitionsGivenUp { partitions } if event.because != Cause::Command => {
                 self.revoked += u64_of(partitions.len())

@@ -54,22 +54,12 @@ pub(super) async fn find_turn<E>(
             break;
         }
         let crossings =
-            others
-                .iter()
-                .filter(|(_, after, _)| *after < grown)
-                .map(|&(before, after, index)| {
-                    let (lead, loss) = (before - least, grown - after);
-                    (
-                        u64::from(low) + u64::from(high - low) * lead / (lead + loss),
-                        index,
-                    )
-                });
-        if let Some((ms, above)) = crossings.min() {
-            return Ok(Turn::At {
-                assign_ms: rounded(ms),
-                below,
-                above,
+            others.iter().filter(|(_, after, _)| *after < grown).map(|&(before, after, index)| {
+                let (lead, loss) = (before - least, grown - after);
+                (u64::from(low) + u64::from(high - low) * lead / (lead + loss), index)
             });
+        if let Some((ms, above)) = crossings.min() {
+            return Ok(Turn::At { assign_ms: rounded(ms), below, above });
         }
         if others.iter().all(|(_, after, _)| *after > grown) {
             turn = Turn::NotUpTo(high);
@@ -81,7 +71,5 @@ pub(super) async fn find_turn<E>(
 
 fn rounded(ms: u64) -> u32 {
     let unit = if ms < 100 { 1 } else { 10 };
-    u32::try_from((ms + unit / 2) / unit * unit)
-        .unwrap_or(u32::MAX)
-        .max(1)
+    u32::try_from((ms + unit / 2) / unit * unit).unwrap_or(u32::MAX).max(1)
 }

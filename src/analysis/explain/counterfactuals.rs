@@ -83,9 +83,7 @@ pub fn counterfactual(view: &View, group: &str, rules: &Rules) -> Vec<Counterfac
     }
     // Pairs with the same classes have the same result.
     let classes = without_effect.iter().map(|change| {
-        let equal = without_effect
-            .iter()
-            .position(|other| are_equivalent(change, other, &entries));
+        let equal = without_effect.iter().position(|other| are_equivalent(change, other, &entries));
         (change, equal)
     });
     let (classes, mut known) = (Vec::from_iter(classes), BTreeMap::new());
@@ -108,20 +106,13 @@ pub fn counterfactual(view: &View, group: &str, rules: &Rules) -> Vec<Counterfac
 }
 
 pub(super) fn candidates(view: &View, group: &str) -> Vec<Change> {
-    let rows: BTreeSet<(&str, Option<Health>)> = view
-        .brokers()
-        .ids()
-        .iter()
-        .map(|id| (id.as_str(), view.health(id)))
-        .collect();
+    let rows: BTreeSet<(&str, Option<Health>)> =
+        view.brokers().ids().iter().map(|id| (id.as_str(), view.health(id))).collect();
     let mut changes = Vec::new();
     for (id, now) in &rows {
         for health in [Health::Alive, Health::Draining, Health::Dead] {
             if Some(health) != *now {
-                changes.push(Change::Health {
-                    broker: (*id).to_owned(),
-                    health,
-                });
+                changes.push(Change::Health { broker: (*id).to_owned(), health });
             }
         }
     }
@@ -141,13 +132,8 @@ pub(super) fn candidates(view: &View, group: &str) -> Vec<Change> {
 
 /// A draining broker counts as dead, unless an entry names it. A change of the entry has no equivalent, because it can name any broker.
 fn are_equivalent(one: &Change, other: &Change, entries: &[GroupEntry]) -> bool {
-    let (
-        Change::Health { broker, health },
-        Change::Health {
-            broker: id,
-            health: theirs,
-        },
-    ) = (one, other)
+    let (Change::Health { broker, health }, Change::Health { broker: id, health: theirs }) =
+        (one, other)
     else {
         return false;
     };
@@ -214,20 +200,9 @@ pub(super) fn coordinator_under(
     group: &str,
     design: Rules,
 ) -> Option<String> {
-    let edited = Assignment {
-        brokers,
-        consumer_groups,
-        ..Assignment::default()
-    };
-    let next = if is_recomputed {
-        next_version(edited, group, design)
-    } else {
-        edited
-    };
-    View::new(Arc::new(next), &design)
-        .owner(group)
-        .broker
-        .map(ToOwned::to_owned)
+    let edited = Assignment { brokers, consumer_groups, ..Assignment::default() };
+    let next = if is_recomputed { next_version(edited, group, design) } else { edited };
+    View::new(Arc::new(next), &design).owner(group).broker.map(ToOwned::to_owned)
 }
 
 /// Runs the controller's recompute on an edited assignment.
@@ -286,14 +261,8 @@ fn describe(view: &View, changes: &[Change], coordinator: Option<&str>) -> Messa
     let Some(broker) = coordinator else {
         return Message::new(keys::COUNTERFACTUAL_NOBODY).with("changes", changes);
     };
-    let key = if is_dead(broker) {
-        keys::COUNTERFACTUAL_DEAD
-    } else {
-        keys::COUNTERFACTUAL
-    };
-    Message::new(key)
-        .with("changes", changes)
-        .with("coordinator", broker)
+    let key = if is_dead(broker) { keys::COUNTERFACTUAL_DEAD } else { keys::COUNTERFACTUAL };
+    Message::new(key).with("changes", changes).with("coordinator", broker)
 }
 
 #[cfg(test)]
@@ -328,27 +297,18 @@ mod tests {
             let after =
                 |changes: &[Change]| coordinator_after(&view, "g", &entries, changes, rules);
             let moves = |changes: &Vec<Change>| after(changes).as_deref() != view.coordinator("g");
-            let (mut expected, rest): (Vec<_>, Vec<_>) = candidates(&view, "g")
-                .into_iter()
-                .map(|one| vec![one])
-                .partition(moves);
+            let (mut expected, rest): (Vec<_>, Vec<_>) =
+                candidates(&view, "g").into_iter().map(|one| vec![one]).partition(moves);
             for (at, first) in rest.iter().enumerate() {
-                let others = rest[at + 1..]
-                    .iter()
-                    .filter(|second| compatible(&first[0], &second[0]));
-                expected.extend(
-                    others
-                        .map(|second| [&first[..], second].concat())
-                        .filter(moves),
-                );
+                let others =
+                    rest[at + 1..].iter().filter(|second| compatible(&first[0], &second[0]));
+                expected.extend(others.map(|second| [&first[..], second].concat()).filter(moves));
             }
             let found = counterfactual(&view, "g", &rules)
                 .into_iter()
                 .map(|one| (one.coordinator, one.changes));
             assert!(
-                found.eq(expected
-                    .into_iter()
-                    .map(|changes| (after(&changes), changes))),
+                found.eq(expected.into_iter().map(|changes| (after(&changes), changes))),
                 "{number} {pin:?}"
             );
         }

@@ -118,11 +118,7 @@ fn entry_step(view: &View, group: &str) -> Step {
             finding,
         };
     };
-    let key = if entries > 1 {
-        keys::EXPLAIN_ENTRY_SEVERAL
-    } else {
-        keys::EXPLAIN_ENTRY
-    };
+    let key = if entries > 1 { keys::EXPLAIN_ENTRY_SEVERAL } else { keys::EXPLAIN_ENTRY };
     let message = Message::new(key)
         .with("version", version)
         .with("broker", &*entry.broker)
@@ -131,11 +127,7 @@ fn entry_step(view: &View, group: &str) -> Step {
         0 | 1 => message,
         _ => message.with("entries", u64_of(entries)),
     };
-    Step {
-        message,
-        rule,
-        finding,
-    }
+    Step { message, rule, finding }
 }
 
 fn hash_steps(view: &View, group: &str) -> Vec<Step> {
@@ -150,10 +142,7 @@ fn hash_steps(view: &View, group: &str) -> Vec<Step> {
             .with("hash", route.hash)
             .with("hex", format!("0x{:08x}", route.hash)),
         rule: RuleId::Divisor,
-        finding: StepDetail::Hash {
-            bytes: u32_of(group.len()),
-            hash: route.hash,
-        },
+        finding: StepDetail::Hash { bytes: u32_of(group.len()), hash: route.hash },
     }];
     let (Some(slot), Some(preferred)) = (route.slot, route.preferred) else {
         let (key, finding) = if brokers.is_empty() {
@@ -161,11 +150,7 @@ fn hash_steps(view: &View, group: &str) -> Vec<Step> {
         } else {
             (keys::EXPLAIN_NOBODY_ALIVE, StepDetail::NoBrokerAlive)
         };
-        steps.push(Step {
-            message: Message::new(key),
-            rule: RuleId::Divisor,
-            finding,
-        });
+        steps.push(Step { message: Message::new(key), rule: RuleId::Divisor, finding });
         return steps;
     };
     let home = brokers.id(preferred).unwrap_or_default();
@@ -177,15 +162,9 @@ fn hash_steps(view: &View, group: &str) -> Vec<Step> {
             .with("slot", slot)
             .with("broker", home),
         rule: RuleId::Divisor,
-        finding: StepDetail::Slot {
-            hash: route.hash,
-            strip: BrokerChoice::of(view, is_all, slot),
-        },
+        finding: StepDetail::Slot { hash: route.hash, strip: BrokerChoice::of(view, is_all, slot) },
     });
-    let finding = StepDetail::Preferred {
-        broker: home.to_owned(),
-        health: view.health(home),
-    };
+    let finding = StepDetail::Preferred { broker: home.to_owned(), health: view.health(home) };
     if brokers.is_alive(preferred) {
         steps.push(Step {
             message: Message::new(keys::EXPLAIN_PREFERRED_ALIVE).with("broker", home),
@@ -202,9 +181,7 @@ fn hash_steps(view: &View, group: &str) -> Vec<Step> {
         rule: RuleId::Alternate,
         finding,
     });
-    let alternate = route
-        .alternate
-        .zip(route.coordinator.and_then(|index| brokers.id(index)));
+    let alternate = route.alternate.zip(route.coordinator.and_then(|index| brokers.id(index)));
     let (message, finding) = match alternate {
         Some((index, broker)) => (
             match view.design().fallback {
@@ -216,21 +193,11 @@ fn hash_steps(view: &View, group: &str) -> Vec<Step> {
             .with("alive", u32_of(brokers.alive().len()))
             .with("index", index)
             .with("broker", broker),
-            StepDetail::Alternate {
-                slot,
-                strip: BrokerChoice::of(view, false, index),
-            },
+            StepDetail::Alternate { slot, strip: BrokerChoice::of(view, false, index) },
         ),
-        None => (
-            Message::new(keys::EXPLAIN_NOBODY_ALIVE),
-            StepDetail::NoBrokerAlive,
-        ),
+        None => (Message::new(keys::EXPLAIN_NOBODY_ALIVE), StepDetail::NoBrokerAlive),
     };
-    steps.push(Step {
-        message,
-        rule: RuleId::Alternate,
-        finding,
-    });
+    steps.push(Step { message, rule: RuleId::Alternate, finding });
     steps
 }
 
@@ -240,10 +207,7 @@ fn score_step(view: &View, highest: Option<u32>) -> Option<Step> {
     Some(Step {
         message: Message::new(keys::EXPLAIN_SCORE).with("broker", broker),
         rule: RuleId::Divisor,
-        finding: StepDetail::Preferred {
-            broker: broker.to_owned(),
-            health: view.health(broker),
-        },
+        finding: StepDetail::Preferred { broker: broker.to_owned(), health: view.health(broker) },
     })
 }
 
@@ -276,11 +240,7 @@ fn answer_step(view: &View, group: &str, owner: Ownership<'_>) -> Step {
         (Tier::Explicit, _) => with_hash(keys::EXPLAIN_ANSWER_DIFFERS),
         _ => answer(keys::EXPLAIN_ANSWER_HASH),
     };
-    Step {
-        message,
-        rule,
-        finding: StepDetail::Answer,
-    }
+    Step { message, rule, finding: StepDetail::Answer }
 }
 
 impl BrokerChoice {
@@ -289,10 +249,7 @@ impl BrokerChoice {
         let brokers = view.brokers();
         let rows = (0..brokers.len()).filter(|index| is_all || brokers.is_alive(*index));
         let rows = rows.filter_map(|index| brokers.id(index));
-        Self {
-            rows: rows.map(|id| (id.to_owned(), view.health(id))).collect(),
-            hit,
-        }
+        Self { rows: rows.map(|id| (id.to_owned(), view.health(id))).collect(), hit }
     }
 }
 

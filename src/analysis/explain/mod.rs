@@ -63,11 +63,7 @@ localize_fields!(Explanation: steps, counterfactual);
 pub fn explain(view: &View, group: &str, rules: &Rules) -> Explanation {
     let searched = view.brokers().len() <= COUNTERFACTUAL_BROKERS_MAX;
     Explanation {
-        counterfactual: if searched {
-            counterfactual(view, group, rules)
-        } else {
-            Vec::new()
-        },
+        counterfactual: if searched { counterfactual(view, group, rules) } else { Vec::new() },
         counterfactual_searched: searched,
         ..explain_lookup(view, group)
     }
@@ -106,19 +102,11 @@ mod tests {
     #[test]
     fn explains_fallback_arithmetic() {
         let view = view(
-            &[
-                ("kaas-0", Health::Alive),
-                ("kaas-1", Health::Dead),
-                ("kaas-2", Health::Alive),
-            ],
+            &[("kaas-0", Health::Alive), ("kaas-1", Health::Dead), ("kaas-2", Health::Alive)],
             &[],
         );
         let explanation = explain(&view, "search", &Rules::default());
-        let texts: Vec<String> = explanation
-            .steps
-            .iter()
-            .map(|step| step.message.text())
-            .collect();
+        let texts: Vec<String> = explanation.steps.iter().map(|step| step.message.text()).collect();
         assert_eq!(
             texts,
             [
@@ -145,29 +133,18 @@ mod tests {
     #[test]
     fn steps_carry_structured_results() {
         use Health::{Alive, Dead};
-        let view = view(
-            &[("kaas-0", Alive), ("kaas-1", Dead), ("kaas-2", Alive)],
-            &[],
-        );
+        let view = view(&[("kaas-0", Alive), ("kaas-1", Dead), ("kaas-2", Alive)], &[]);
         let rows = |rows: &[(&str, Health)]| -> Vec<_> {
             let rows = rows.iter();
-            rows.map(|(id, health)| ((*id).to_owned(), Some(*health)))
-                .collect()
+            rows.map(|(id, health)| ((*id).to_owned(), Some(*health))).collect()
         };
-        let findings: Vec<StepDetail> = explain_lookup(&view, "search")
-            .steps
-            .into_iter()
-            .map(|step| step.finding)
-            .collect();
+        let findings: Vec<StepDetail> =
+            explain_lookup(&view, "search").steps.into_iter().map(|step| step.finding).collect();
         let hash = 2_150_836_393;
         assert_eq!(
             findings,
             [
-                StepDetail::Entry {
-                    version: 7,
-                    first: None,
-                    entries: 0
-                },
+                StepDetail::Entry { version: 7, first: None, entries: 0 },
                 StepDetail::Hash { bytes: 6, hash },
                 StepDetail::Slot {
                     hash,
@@ -176,10 +153,7 @@ mod tests {
                         hit: 1
                     }
                 },
-                StepDetail::Preferred {
-                    broker: "kaas-1".to_owned(),
-                    health: Some(Dead)
-                },
+                StepDetail::Preferred { broker: "kaas-1".to_owned(), health: Some(Dead) },
                 StepDetail::Alternate {
                     slot: 1,
                     strip: BrokerChoice {
@@ -194,10 +168,8 @@ mod tests {
 
     #[test]
     fn reports_both_entry_and_hash_coordinator() {
-        let view = view(
-            &[("kaas-0", Health::Alive), ("kaas-1", Health::Alive)],
-            &[("search", "kaas-0")],
-        );
+        let view =
+            view(&[("kaas-0", Health::Alive), ("kaas-1", Health::Alive)], &[("search", "kaas-0")]);
         let explanation = explain(&view, "search", &Rules::default());
         assert_eq!(explanation.coordinator.as_deref(), Some("kaas-0"));
         assert_eq!(explanation.hash_coordinator.as_deref(), Some("kaas-1"));
@@ -216,12 +188,7 @@ mod tests {
     #[test]
     fn finds_pairs_when_neither_change_suffices() {
         use Health::{Alive, Dead};
-        let rows = [
-            ("kaas-0", Dead),
-            ("kaas-1", Dead),
-            ("kaas-2", Dead),
-            ("kaas-3", Alive),
-        ];
+        let rows = [("kaas-0", Dead), ("kaas-1", Dead), ("kaas-2", Dead), ("kaas-3", Alive)];
         let found = counterfactual(&view(&rows, &[]), "search", &Rules::default());
         let pairs: Vec<String> = found
             .iter()
@@ -233,10 +200,7 @@ mod tests {
 
     #[test]
     fn no_counterfactuals_without_brokers() {
-        assert_eq!(
-            explain(&view(&[], &[]), "g", &Rules::default()).counterfactual,
-            []
-        );
+        assert_eq!(explain(&view(&[], &[]), "g", &Rules::default()).counterfactual, []);
     }
 
     fn sentences(found: &[Counterfactual]) -> Vec<String> {

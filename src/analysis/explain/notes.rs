@@ -19,11 +19,7 @@ pub fn notes(volume: &Volume, group: &str) -> Vec<Message> {
     let offsets_not_loaded =
         Message::new(keys::EXPLAIN_OFFSETS_NOT_LOADED).with("kaas", volume.version.variant());
     let idle = idle_note(volume, group);
-    transaction_note(volume)
-        .into_iter()
-        .chain(idle)
-        .chain([offsets_not_loaded])
-        .collect()
+    transaction_note(volume).into_iter().chain(idle).chain([offsets_not_loaded]).collect()
 }
 
 /// kaas 0.3.7 uses the id as a path, and confirms a commit even if it cannot write the file.
@@ -39,12 +35,7 @@ fn storage_note(volume: &Volume, group: &str) -> Option<Message> {
         "nul"
     } else if name.len() > NAME_MAX {
         "long"
-    } else if group
-        .split('/')
-        .rev()
-        .skip(1)
-        .any(|part| matches!(part, "." | ".."))
-    {
+    } else if group.split('/').rev().skip(1).any(|part| matches!(part, "." | "..")) {
         return Some(Message::new(keys::EXPLAIN_STORED_ELSEWHERE));
     } else if name != group {
         "slash"

@@ -70,9 +70,7 @@ pub fn trials(view: &View, group: &str, rules: &Rules, newcomer: &str) -> Vec<Tr
     };
     trials.push(Trial {
         coordinator: recomputed(rows.iter().cloned().chain([joined]).collect()),
-        what: TrialChange::Joined {
-            broker: newcomer.to_owned(),
-        },
+        what: TrialChange::Joined { broker: newcomer.to_owned() },
     });
     trials
 }
@@ -88,11 +86,7 @@ mod tests {
         if let Command::Drain { broker } = command
             && cluster.process(broker) == Some((false, false))
         {
-            cluster
-                .apply(&Command::Restart {
-                    broker: broker.clone(),
-                })
-                .unwrap();
+            cluster.apply(&Command::Restart { broker: broker.clone() }).unwrap();
         }
         cluster.apply(command).unwrap();
         cluster.apply(&cluster.refresh_command().unwrap()).unwrap();
@@ -104,19 +98,9 @@ mod tests {
             for is_known in [false, true] {
                 let mut cluster = Cluster::new(&Setup::default()).unwrap();
                 if is_known {
-                    cluster
-                        .apply(&Command::Touch {
-                            group: group.into(),
-                            broker: None,
-                        })
-                        .unwrap();
+                    cluster.apply(&Command::Touch { group: group.into(), broker: None }).unwrap();
                 }
-                change(
-                    &mut cluster,
-                    &Command::Kill {
-                        broker: "kaas-2".into(),
-                    },
-                );
+                change(&mut cluster, &Command::Kill { broker: "kaas-2".into() });
                 let view = cluster.reference().cloned().unwrap();
                 let trials = trials(&view, group, &Rules::default(), "kaas-3");
                 let mut done = 0;
@@ -134,11 +118,7 @@ mod tests {
                     let mut tried = cluster.clone();
                     change(&mut tried, &command);
                     let owner = tried.owner(group, None).broker;
-                    assert_eq!(
-                        owner.as_deref(),
-                        trial.coordinator.as_deref(),
-                        "{group} {trial:?}"
-                    );
+                    assert_eq!(owner.as_deref(), trial.coordinator.as_deref(), "{group} {trial:?}");
                     done += 1;
                 }
                 assert_eq!(done, 3 * 2 + 3 + 1);

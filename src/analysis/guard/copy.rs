@@ -40,14 +40,12 @@ impl ClusterCopy {
 
     /// Whether it has offsets of a Kafka group that the other snapshot lacks.
     pub fn has_groups_beyond(&self, other: &Self) -> bool {
-        self.tables()
-            .zip(other.tables())
-            .is_some_and(|(own, other)| {
-                own.groups.iter().any(|(id, group)| {
-                    group.offsets.iter().any(|row| row.committed.is_some())
-                        && !other.groups.contains_key(id)
-                })
+        self.tables().zip(other.tables()).is_some_and(|(own, other)| {
+            own.groups.iter().any(|(id, group)| {
+                group.offsets.iter().any(|row| row.committed.is_some())
+                    && !other.groups.contains_key(id)
             })
+        })
     }
 
     pub fn snapshot(&self) -> Snapshot<'_> {

@@ -53,15 +53,11 @@ impl Exposure {
     pub fn record(&self, copy: &ClusterCopy, into: &mut Interruptions) {
         let restarted = into.restarted.clone();
         let was_restarted = |id: &u32| restarted.contains(&id.to_string());
-        into.quorum = into
-            .quorum
-            .into_iter()
-            .chain(self.outage_of_quorum(copy, was_restarted))
-            .max();
+        into.quorum =
+            into.quorum.into_iter().chain(self.outage_of_quorum(copy, was_restarted)).max();
         let partitions = Vec::from_iter(partitions_of(copy));
-        let pairs = partitions
-            .iter()
-            .filter_map(|(place, now)| Some([self.partitions.get(place)?, now]));
+        let pairs =
+            partitions.iter().filter_map(|(place, now)| Some([self.partitions.get(place)?, now]));
         let pairs = Vec::from_iter(pairs);
         into.add_elections(&pairs);
         for [before, now] in pairs {
@@ -93,22 +89,16 @@ impl Exposure {
     }
 
     fn exposed_partitions(&self) -> impl Iterator<Item = &Partition> {
-        self.partitions
-            .values()
-            .filter(|one| state_if_exposed(one).is_some())
+        self.partitions.values().filter(|one| state_if_exposed(one).is_some())
     }
 
     fn needed_brokers(&self) -> BTreeSet<&u32> {
-        self.exposed_partitions()
-            .flat_map(|one| &one.row.isr)
-            .collect()
+        self.exposed_partitions().flat_map(|one| &one.row.isr).collect()
     }
 
     fn needed_controllers(&self) -> impl Iterator<Item = &u32> {
-        let exposed = self
-            .controllers
-            .iter()
-            .filter(|all| !all.behind.is_empty() && all.spare() == Some(0));
+        let exposed =
+            self.controllers.iter().filter(|all| !all.behind.is_empty() && all.spare() == Some(0));
         exposed.flat_map(Controllers::caught_up)
     }
 }
@@ -121,9 +111,7 @@ fn state_if_exposed(partition @ Partition { row, .. }: &Partition) -> Option<Sta
 }
 
 fn partitions_of(copy: &ClusterCopy) -> impl Iterator<Item = ((Arc<str>, u32), Partition)> {
-    let replicas = copy
-        .tables()
-        .map(|tables| Replicas::of(tables, &copy.extras));
+    let replicas = copy.tables().map(|tables| Replicas::of(tables, &copy.extras));
     let all = replicas.into_iter().flat_map(|all| all.partitions);
     all.map(|one| ((one.topic.clone(), one.row.index), one))
 }

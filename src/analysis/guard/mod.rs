@@ -177,10 +177,7 @@ impl Guard {
 
     /// `installed` has the labels `helm.sh/chart` and `app.kubernetes.io/version` of the `StatefulSet`, with a space between them.
     pub fn compare_charts(&mut self, shown: &str, installed: &str) {
-        if let Step::Scale {
-            is_installed_chart, ..
-        } = &mut self.moves.step
-        {
+        if let Step::Scale { is_installed_chart, .. } = &mut self.moves.step {
             *is_installed_chart =
                 chart_labels(shown).is_some_and(|labels| labels == installed.trim());
         }
@@ -232,25 +229,18 @@ impl Guard {
                     .problems
                     .retain(|problem| problem.holds_restart() && !is_repaired(problem));
                 let ignore = &self.evidence.ignore;
-                blocking
-                    .problems
-                    .extend(groups::outage(&earlier, &copy, ignore));
+                blocking.problems.extend(groups::outage(&earlier, &copy, ignore));
                 preparation.record(&copy, &blocking, ignore);
                 // The guard waits for consumers to stop until its timeout, and goes on learning the paces meanwhile.
                 self.moves.record(previous.as_deref(), &copy);
                 if let Some(problem) = self.moves.problem(&copy, &mut self.evidence.ignore) {
-                    self.evidence
-                        .notices
-                        .extend(self.moves.take_notice(&problem));
+                    self.evidence.notices.extend(self.moves.take_notice(&problem));
                     blocking.problems.push(problem);
                 }
                 let ignore = &self.evidence.ignore;
                 let awaited = preparation.awaited(&copy, blocking, has_timed_out, ignore);
                 let upgrade = self.moves.upgrade_warning(&copy, ignore);
-                let start = Start {
-                    earlier,
-                    before: copy.clone(),
-                };
+                let start = Start { earlier, before: copy.clone() };
                 self.evidence.notices.extend(preparation.take_warning(
                     &start,
                     upgrade,
@@ -308,15 +298,8 @@ impl Guard {
     /// The next snapshot is due at once.
     pub fn step_ended(&mut self, has_succeeded: bool, now_ms: u64) {
         if let Phase::Run(start) = &self.phase {
-            let exit = if has_succeeded {
-                Exit::Succeeded
-            } else {
-                Exit::Failed
-            };
-            self.enter(
-                Phase::Settle(start.clone(), exit, Recovery::default()),
-                now_ms,
-            );
+            let exit = if has_succeeded { Exit::Succeeded } else { Exit::Failed };
+            self.enter(Phase::Settle(start.clone(), exit, Recovery::default()), now_ms);
             self.due_ms = now_ms;
         }
     }

@@ -35,11 +35,8 @@ pub(super) struct MoveWatch {
 impl MoveWatch {
     pub fn record(&mut self, previous: Option<&ClusterCopy>, copy: &ClusterCopy) {
         self.first_ms.get_or_insert(copy.ended_ms);
-        let changed = previous
-            .into_iter()
-            .flat_map(|previous| committed_since(previous, copy));
-        self.changed_ms
-            .extend(changed.map(|id| (id.clone(), copy.ended_ms)));
+        let changed = previous.into_iter().flat_map(|previous| committed_since(previous, copy));
+        self.changed_ms.extend(changed.map(|id| (id.clone(), copy.ended_ms)));
         let staged = (copy.volume())
             .map(|volume| staged_offsets(volume, &Clock::of(volume, copy.extras.time)));
         let former = std::mem::replace(&mut self.staged_offsets, staged.unwrap_or_default());
@@ -55,9 +52,7 @@ impl MoveWatch {
         let volume = copy.volume()?;
         let is_recent = |ms: u64| copy.ended_ms.saturating_sub(ms) < COMMIT_MS_MAX;
         let clock = Clock::of(volume, copy.extras.time);
-        let by_file = clock
-            .committing(volume)
-            .filter(|_| self.first_ms.is_none_or(is_recent));
+        let by_file = clock.committing(volume).filter(|_| self.first_ms.is_none_or(is_recent));
         let seen = self.changed_ms.iter().filter(|(_, ms)| is_recent(**ms));
         let staging = self.staged_offsets.iter().map(|(_, group)| group.clone());
         let groups = by_file
@@ -70,14 +65,11 @@ impl MoveWatch {
             })
             .filter(|id| !ignore.exempt(&Subject::at_risk(id)));
         let groups = BTreeSet::from_iter(groups);
-        let mut problem = Problem::of(
-            registry::OFFSETS_AT_RISK,
-            Standing::Risked,
-            keys::GUARD_STILL_RUNNING,
-        )
-        .with("items", listed_groups(&groups)?)
-        .in_version(volume.version)
-        .repaired_by([Remedy::StopRunning(&groups).step()]);
+        let mut problem =
+            Problem::of(registry::OFFSETS_AT_RISK, Standing::Risked, keys::GUARD_STILL_RUNNING)
+                .with("items", listed_groups(&groups)?)
+                .in_version(volume.version)
+                .repaired_by([Remedy::StopRunning(&groups).step()]);
         problem.groups = Vec::from_iter(groups);
         Some(problem)
     }
@@ -91,10 +83,7 @@ impl MoveWatch {
         self.named.extend(groups.iter().cloned());
         let why = match self.step {
             _ if self.moving.is_some() => "known",
-            Step::Scale {
-                is_installed_chart: false,
-                ..
-            } => "chart",
+            Step::Scale { is_installed_chart: false, .. } => "chart",
             _ => "unknown",
         };
         let items = Vec::from_iter(groups.iter().map(|id| quoted(id))).join(", ");

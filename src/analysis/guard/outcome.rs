@@ -47,17 +47,12 @@ impl Guard {
         }
         // The entries that would accept the problems stand at the end of the guard's own advice.
         let judgement = compared.as_mut().and_then(|one| one.judgement().as_mut());
-        let (gate, culprits) = judgement
-            .map(|one| (one.gate.clone(), std::mem::take(&mut one.culprits)))
-            .unzip();
+        let (gate, culprits) =
+            judgement.map(|one| (one.gate.clone(), std::mem::take(&mut one.culprits))).unzip();
         let verdict = decide(self.facts(ending, gate.as_ref()));
 
-        let mut answer = self.conclude(
-            ending,
-            verdict,
-            compared.as_ref().map(Compared::answer),
-            gate.as_ref(),
-        );
+        let mut answer =
+            self.conclude(ending, verdict, compared.as_ref().map(Compared::answer), gate.as_ref());
         // The rollout can only go on once every harm is repaired.
         answer.show_all_repairs();
         let acceptable = acceptable(ending, culprits.unwrap_or_default());
@@ -97,15 +92,10 @@ impl Guard {
         if !has_succeeded {
             answer = answer.accepting(&acceptable);
         }
-        let after = evidence
-            .first_loss
-            .as_ref()
-            .map_or(last.index, |(index, _)| *index);
+        let after = evidence.first_loss.as_ref().map_or(last.index, |(index, _)| *index);
         let copies = start.map(|Start { earlier, before }| [earlier.index, before.index, after]);
         let named = copies.into_iter().flat_map(|[earlier, before, after]| {
-            [before, after]
-                .into_iter()
-                .chain((earlier < before).then_some(earlier))
+            [before, after].into_iter().chain((earlier < before).then_some(earlier))
         });
         let paths = named.filter_map(|index| paths.get(index).cloned());
         let target = Target::new(&[&last.extras], paths.collect(), evidence.ignore.texts());
@@ -119,9 +109,9 @@ impl Guard {
 
     fn facts(&self, ending: &Ending, gate: Option<&Gate>) -> Facts {
         match ending {
-            Ending::NotRun(Awaited::Readiness(blocking)) => Facts::NotReady {
-                lacks_input: blocking.lacks_input(),
-            },
+            Ending::NotRun(Awaited::Readiness(blocking)) => {
+                Facts::NotReady { lacks_input: blocking.lacks_input() }
+            }
             Ending::NotRun(_) => Facts::NotPrepared,
             Ending::Harmed(_) => Facts::HarmedBefore,
             Ending::Unsettled(_, exit, _) | Ending::Settled(_, exit, _) => Facts::Ran {
@@ -158,18 +148,13 @@ impl Guard {
             (Ending::NotRun(Awaited::Paces(_) | Awaited::SecondCopy), _) => {
                 keys::GUARD_NEEDS_TIME.into()
             }
-            (_, Some(gate)) => gate
-                .reasons
-                .first()
-                .cloned()
-                .unwrap_or(keys::GUARD_NO_HARM_YET.into()),
+            (_, Some(gate)) => {
+                gate.reasons.first().cloned().unwrap_or(keys::GUARD_NO_HARM_YET.into())
+            }
             (_, None) => keys::GUARD_NO_COPY.into(),
         });
         let has_problem = gate.is_some_and(|gate| gate.status != GateStatus::Passed);
-        answer.worse = answer
-            .worse
-            .filter(|_| has_problem)
-            .or(Some(Worse::Unknown));
+        answer.worse = answer.worse.filter(|_| has_problem).or(Some(Worse::Unknown));
         for harm in &mut answer.harms {
             harm.is_described = false;
         }
@@ -259,10 +244,7 @@ impl Ending {
 fn acceptable(ending: &Ending, mut culprits: Vec<Subject>) -> Vec<Subject> {
     match ending {
         Ending::Unsettled(.., Cause::Timeout(Awaited::Groups(ids))) => {
-            culprits.extend(
-                ids.iter()
-                    .map(|id| Subject::of_group(id, registry::PROGRESS_UNKNOWN)),
-            );
+            culprits.extend(ids.iter().map(|id| Subject::of_group(id, registry::PROGRESS_UNKNOWN)));
         }
         Ending::Unsettled(.., Cause::Timeout(Awaited::Brokers(_) | Awaited::Recovery(_))) => {}
         // A broker may merely be restarting, and its exemption would let the next one restart.

@@ -52,10 +52,7 @@ pub(super) struct Preparation {
 impl Preparation {
     /// The snapshot with which this one is compared.
     pub fn earlier(&self, copy: &Rc<ClusterCopy>) -> Rc<ClusterCopy> {
-        self.groups
-            .as_ref()
-            .map_or(copy, |groups| &groups.first)
-            .clone()
+        self.groups.as_ref().map_or(copy, |groups| &groups.first).clone()
     }
 
     /// `blocking` has only the problems that a restart would make worse.
@@ -77,10 +74,7 @@ impl Preparation {
         }
         let former = std::mem::take(&mut self.deadlines_ms);
         for (subject, patience_ms) in patience(copy, blocking) {
-            let deadline_ms = former
-                .get(&subject)
-                .copied()
-                .unwrap_or(copy.ended_ms + patience_ms);
+            let deadline_ms = former.get(&subject).copied().unwrap_or(copy.ended_ms + patience_ms);
             self.deadlines_ms.insert(subject, deadline_ms);
         }
     }
@@ -102,18 +96,10 @@ impl Preparation {
         let watched_ms = copy.ended_ms.saturating_sub(groups.first.ended_ms);
         let unknown = groups.with_unknown_pace(copy, ignore);
         if !unknown.is_empty() {
-            let enough_ms = if has_timed_out {
-                COMMIT_MS_MAX
-            } else {
-                LEARNING_MS_MAX
-            };
+            let enough_ms = if has_timed_out { COMMIT_MS_MAX } else { LEARNING_MS_MAX };
             return (watched_ms < enough_ms).then_some(Awaited::Paces(unknown));
         }
-        let enough_ms = if self.suspects_stop {
-            COMMIT_MS_MAX
-        } else {
-            COMMIT_MS
-        };
+        let enough_ms = if self.suspects_stop { COMMIT_MS_MAX } else { COMMIT_MS };
         (watched_ms < enough_ms && !has_timed_out).then_some(Awaited::SecondCopy)
     }
 
@@ -133,9 +119,7 @@ impl Preparation {
 
     /// Whether only the user can make the cluster ready.
     pub fn is_stuck(&self, now_ms: u64) -> bool {
-        self.deadlines_ms
-            .values()
-            .any(|deadline_ms| now_ms >= *deadline_ms)
+        self.deadlines_ms.values().any(|deadline_ms| now_ms >= *deadline_ms)
     }
 }
 
@@ -159,21 +143,11 @@ fn patience(copy: &ClusterCopy, blocking: &Regressions) -> Vec<(Subject, u64)> {
             }
             (Detail::Halted | Detail::CutReplicas, _) => 0,
             (_, Some(id)) if problem.kind == registry::BROKER_WITHOUT_HEARTBEATS => {
-                let age_ms = copy
-                    .extras
-                    .healthz
-                    .get(id)
-                    .and_then(|health| health.heartbeat_age_ms);
+                let age_ms = copy.extras.healthz.get(id).and_then(|health| health.heartbeat_age_ms);
                 COMMIT_MS_MAX.saturating_sub(age_ms.unwrap_or(0))
             }
             _ if problem.kind == registry::PARTITION_STOPPED => STOP_MS,
-            (
-                Detail::KaasBroker {
-                    health,
-                    is_leaving: false,
-                },
-                Some(id),
-            ) => {
+            (Detail::KaasBroker { health, is_leaving: false }, Some(id)) => {
                 // A broker that a scaling adds is not listed either, but has not been missing since the last assignment.
                 let has_left = match health {
                     Some(health) => *health == Health::Dead,
@@ -185,12 +159,7 @@ fn patience(copy: &ClusterCopy, blocking: &Regressions) -> Vec<(Subject, u64)> {
             }
             _ => continue,
         };
-        all.extend(
-            problem
-                .subjects()
-                .iter()
-                .map(|subject| (subject.clone(), patience_ms)),
-        );
+        all.extend(problem.subjects().iter().map(|subject| (subject.clone(), patience_ms)));
     }
     all
 }
@@ -205,10 +174,7 @@ fn is_blocked(blocking: &Regressions) -> bool {
 }
 
 fn has_outage(blocking: &Regressions) -> bool {
-    blocking
-        .problems
-        .iter()
-        .any(|problem| problem.kind.is_outage())
+    blocking.problems.iter().any(|problem| problem.kind.is_outage())
 }
 
 /// Whether the groups have not consumed normally, or cannot be compared, so that their paces must be measured anew.
@@ -229,10 +195,7 @@ fn risk(start: &Start) -> Option<Message> {
             [Exposure::of(&start.before).warnings(), unseen].concat()
         }
         None => {
-            let unwatched = extras
-                .rollout
-                .is_none()
-                .then(|| keys::GUARD_NO_STATEFUL_SET.into());
+            let unwatched = extras.rollout.is_none().then(|| keys::GUARD_NO_STATEFUL_SET.into());
             vec![unwatched]
         }
     };

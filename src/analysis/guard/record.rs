@@ -51,10 +51,7 @@ pub(super) struct Record {
 
 impl Record {
     pub fn new(ignore: Ignore) -> Self {
-        Self {
-            ignore,
-            ..Self::default()
-        }
+        Self { ignore, ..Self::default() }
     }
 
     pub fn add(
@@ -63,12 +60,7 @@ impl Record {
         extras: Extras,
         now_ms: u64,
     ) -> Result<Rc<ClusterCopy>, Message> {
-        let mut copy = ClusterCopy {
-            index: 0,
-            ended_ms: now_ms,
-            contents,
-            extras,
-        };
+        let mut copy = ClusterCopy { index: 0, ended_ms: now_ms, contents, extras };
         if let Some(last) = &self.last {
             last.extras.require_same_release(&copy.extras)?;
             if let Some(pair) = last.tables().zip(copy.tables()) {
@@ -99,9 +91,7 @@ impl Record {
             .tables()
             .filter(|tables| tables.whole_topic().is_some() && copy.extras.has_all_topics)
         {
-            self.history
-                .interruptions
-                .add_leaders(&Replicas::of(tables, &copy.extras));
+            self.history.interruptions.add_leaders(&Replicas::of(tables, &copy.extras));
         }
     }
 
@@ -110,10 +100,8 @@ impl Record {
         if let Some(last) = &self.last
             && let Some(time) = last.extras.time
         {
-            let [started_ms, ended_ms] = times_ms.map(|ms| {
-                time.unix_ms()
-                    .saturating_add_unsigned(ms.saturating_sub(last.ended_ms))
-            });
+            let [started_ms, ended_ms] = times_ms
+                .map(|ms| time.unix_ms().saturating_add_unsigned(ms.saturating_sub(last.ended_ms)));
             self.history.gaps.add_failure(started_ms, ended_ms);
         }
     }
@@ -149,11 +137,7 @@ impl Record {
             if loss.standing == Standing::Worse {
                 self.first_loss.get_or_insert((copy.index, before.clone()));
             }
-            if loss
-                .subjects()
-                .iter()
-                .all(|subject| self.losses.contains(subject))
-            {
+            if loss.subjects().iter().all(|subject| self.losses.contains(subject)) {
                 continue;
             }
             self.losses.extend(loss.subjects());
@@ -187,11 +171,7 @@ impl Record {
                 && one.kind.stage < Stage::Consumers
                 && !one.kind.is_outage()
         }) {
-            self.notices.extend(
-                self.announced
-                    .insert(problem.kind.name)
-                    .then(|| problem.cited()),
-            );
+            self.notices.extend(self.announced.insert(problem.kind.name).then(|| problem.cited()));
         }
         let interruptions = &mut self.history.interruptions;
         for problem in &regressions.problems {
@@ -200,23 +180,19 @@ impl Record {
             }
         }
         let absent =
-            regressions
-                .open()
-                .filter_map(|problem| match (&problem.detail, problem.broker()?) {
-                    (Detail::KaasBroker { is_leaving, .. }, id) => {
-                        // A scaling takes no broker down. The assignment lists a broker as dead for some seconds after its pod is Ready.
-                        Some((
-                            id.to_owned(),
-                            !is_leaving
-                                && !before.extras.is_leaving(id)
-                                && copy.extras.is_ready(id) != Some(true),
-                        ))
-                    }
-                    (Detail::KafkaBroker { is_unsynced }, id) => {
-                        Some((id.to_string(), *is_unsynced))
-                    }
-                    _ => None,
-                });
+            regressions.open().filter_map(|problem| match (&problem.detail, problem.broker()?) {
+                (Detail::KaasBroker { is_leaving, .. }, id) => {
+                    // A scaling takes no broker down. The assignment lists a broker as dead for some seconds after its pod is Ready.
+                    Some((
+                        id.to_owned(),
+                        !is_leaving
+                            && !before.extras.is_leaving(id)
+                            && copy.extras.is_ready(id) != Some(true),
+                    ))
+                }
+                (Detail::KafkaBroker { is_unsynced }, id) => Some((id.to_string(), *is_unsynced)),
+                _ => None,
+            });
         let down = BTreeSet::from_iter(absent.filter_map(|(id, is_down)| is_down.then_some(id)));
         if copy.tables().is_some() {
             interruptions.add_unsynced(down.clone(), copy.is_whole());
@@ -227,11 +203,8 @@ impl Record {
             interruptions.add_controller(old.leader, new.leader);
         }
         (interruptions.restarted).extend(regressions.restarted([&before.extras, &copy.extras]));
-        let has_failed = copy
-            .extras
-            .calls
-            .iter()
-            .any(|call| call.tool == Tool::Groups && !call.is_answered);
+        let has_failed =
+            copy.extras.calls.iter().any(|call| call.tool == Tool::Groups && !call.is_answered);
         interruptions.add_listing(has_failed, has_outage);
         self.exposure.record(copy, interruptions);
         Ok(regressions)
@@ -243,13 +216,9 @@ impl Record {
         Start { earlier, before }: &Start,
         restore_directory: Option<String>,
     ) -> Option<Compared> {
-        let last = self
-            .last
-            .as_ref()
-            .filter(|last| last.index > before.index)?;
+        let last = self.last.as_ref().filter(|last| last.index > before.index)?;
         let earlier = (earlier.index < before.index).then_some(&**earlier);
-        self.compare(earlier, [before, last], restore_directory)
-            .ok()
+        self.compare(earlier, [before, last], restore_directory).ok()
     }
 
     fn compare(
@@ -278,17 +247,11 @@ impl Record {
     /// A snapshot from before the first loss, if there is a loss.
     pub fn harmed_since(&self) -> Option<Start> {
         let (_, before) = self.first_loss.clone()?;
-        Some(Start {
-            earlier: before.clone(),
-            before,
-        })
+        Some(Start { earlier: before.clone(), before })
     }
 
     pub fn harmed_groups(&self) -> BTreeSet<&str> {
-        self.losses
-            .iter()
-            .filter_map(|subject| subject.get(Field::Group))
-            .collect()
+        self.losses.iter().filter_map(|subject| subject.get(Field::Group)).collect()
     }
 
     pub fn system(&self) -> System {
@@ -304,15 +267,9 @@ impl Record {
         let restarted = Vec::from_iter(self.restarted().iter().filter(is_in_both));
         let seen = Message::new(keys::GUARD_SEEN)
             .with("restarts", u32::from(!restarted.is_empty()))
-            .with(
-                "quorum",
-                u32::from(extras.iter().any(|copy| copy.quorum.is_some())),
-            )
+            .with("quorum", u32::from(extras.iter().any(|copy| copy.quorum.is_some())))
             .with("items", listed(restarted))
-            .with(
-                "time",
-                vec![duration::approximate(self.gap_ms.next_multiple_of(1_000))],
-            );
+            .with("time", vec![duration::approximate(self.gap_ms.next_multiple_of(1_000))]);
         match extras.map(|copy| &copy.rollout) {
             [Some(old), Some(new)] if old.generation != new.generation => {
                 let finished = Message::new(keys::GUARD_ROLLOUT_FINISHED)

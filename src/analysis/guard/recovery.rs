@@ -82,8 +82,7 @@ impl Recovery {
             return;
         }
         let events = evidence.losses.len() + evidence.restarted().len();
-        self.period
-            .take_if(|period| period.events != events || period.has_omission);
+        self.period.take_if(|period| period.events != events || period.has_omission);
         let period = self.period.get_or_insert_with(|| UndisturbedPeriod {
             since_ms: seen.elapsed_ms,
             events,
@@ -92,9 +91,7 @@ impl Recovery {
             problems: BTreeMap::new(),
         });
         period.record_problems(seen);
-        period
-            .groups
-            .record(seen.copy, Some(seen.start), &evidence.ignore);
+        period.groups.record(seen.copy, Some(seen.start), &evidence.ignore);
     }
 
     /// What the guard still waits for after the snapshot that was recorded last. `None` if it stops waiting.
@@ -120,9 +117,7 @@ impl Recovery {
         }
         let harmed = seen.evidence.harmed_groups();
         let mut groups =
-            period
-                .groups
-                .not_recovered(&seen.start.before, seen.copy, &seen.evidence.ignore);
+            period.groups.not_recovered(&seen.start.before, seen.copy, &seen.evidence.ignore);
         groups.retain(|id| !harmed.contains(id.as_str()));
         if !groups.is_empty() {
             return Some(Awaited::Groups(groups));
@@ -153,9 +148,7 @@ impl UndisturbedPeriod {
                 _ => (0, seen.elapsed_ms),
             };
             for subject in &problem.subjects() {
-                let best = former
-                    .get(subject)
-                    .map_or(current, |best| current.min(*best));
+                let best = former.get(subject).map_or(current, |best| current.min(*best));
                 self.problems.insert(subject.clone(), best);
             }
         }
@@ -180,13 +173,8 @@ fn patience_ms(problem: &Problem, seen: &Observation<'_>) -> Option<u64> {
         | Id::VERSION_REUSED => Some(COMMIT_MS_MAX),
         // The controller lists a broker within seconds after its pod is Ready.
         Id::BROKER_NOT_BACK
-            if matches!(
-                problem.detail,
-                Detail::KaasBroker {
-                    is_leaving: false,
-                    ..
-                }
-            ) && copy.extras.is_ready(problem.broker()?) == Some(true) =>
+            if matches!(problem.detail, Detail::KaasBroker { is_leaving: false, .. })
+                && copy.extras.is_ready(problem.broker()?) == Some(true) =>
         {
             Some(COMMIT_MS_MAX)
         }
@@ -197,10 +185,7 @@ fn patience_ms(problem: &Problem, seen: &Observation<'_>) -> Option<u64> {
 /// What keeps a snapshot from saying anything about the recovery of the groups.
 fn disruption(seen: &Observation<'_>) -> Option<Awaited> {
     let regressions = seen.regressions;
-    if let Some(rollout) = regressions
-        .open()
-        .find(|one| one.kind == registry::ROLLOUT_UNFINISHED)
-    {
+    if let Some(rollout) = regressions.open().find(|one| one.kind == registry::ROLLOUT_UNFINISHED) {
         return Some(Awaited::Rollout(rollout.message.clone()));
     }
     if let Some(problem) = regressions.open().find(|problem| problem.kind.is_outage()) {
@@ -217,14 +202,9 @@ fn disruption(seen: &Observation<'_>) -> Option<Awaited> {
 /// The problems that keep the step from passing, except those of groups that have lost offsets.
 fn open_problems<'a>(seen: &Observation<'a>) -> impl Iterator<Item = &'a Problem> {
     let harmed = seen.evidence.harmed_groups();
-    let is_harmed = move |subject: &Subject| {
-        subject
-            .get(Field::Group)
-            .is_some_and(|id| harmed.contains(id))
-    };
-    seen.regressions
-        .open()
-        .filter(move |problem| !problem.subjects().iter().all(&is_harmed))
+    let is_harmed =
+        move |subject: &Subject| subject.get(Field::Group).is_some_and(|id| harmed.contains(id));
+    seen.regressions.open().filter(move |problem| !problem.subjects().iter().all(&is_harmed))
 }
 
 /// While a failover hides a group, no problem counts as lasting, because the next snapshot may still show a loss.

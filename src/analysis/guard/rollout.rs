@@ -18,11 +18,7 @@ pub(super) struct RolloutWatch {
 impl RolloutWatch {
     /// Returns whether the rollout has reached a state that no earlier snapshot had.
     pub fn record(&mut self, rollout: &Rollout) -> bool {
-        let state = (
-            rollout.observed_generation,
-            rollout.replicas,
-            rollout.updated_replicas,
-        );
+        let state = (rollout.observed_generation, rollout.replicas, rollout.updated_replicas);
         self.states.insert(state)
     }
 

@@ -62,9 +62,8 @@ impl Step {
                 operands.push(word);
                 continue;
             }
-            let (name, value) = word
-                .split_once('=')
-                .map_or((word, None), |(name, value)| (name, Some(value)));
+            let (name, value) =
+                word.split_once('=').map_or((word, None), |(name, value)| (name, Some(value)));
             let has_value =
                 name == "--set" || NEUTRAL_WITH_VALUE.contains(&name) || OF_CHART.contains(&name);
             let value = value.or_else(|| has_value.then(|| arguments.next()).flatten());
@@ -72,18 +71,12 @@ impl Step {
                 options.push((name, value));
             }
         }
-        let restart = |pods: &[&str]| {
-            Some(Self::Restart(
-                pods.iter().map(ToString::to_string).collect(),
-            ))
-        };
+        let restart =
+            |pods: &[&str]| Some(Self::Restart(pods.iter().map(ToString::to_string).collect()));
         match (program, &*operands, &*options) {
             ("kubectl", ["delete", "pod" | "pods" | "po", pods @ ..], []) => restart(pods),
             ("kubectl", ["delete", pods @ ..], []) => restart(
-                &pods
-                    .iter()
-                    .map(|pod| pod.strip_prefix("pod/"))
-                    .collect::<Option<Vec<_>>>()?,
+                &pods.iter().map(|pod| pod.strip_prefix("pod/")).collect::<Option<Vec<_>>>()?,
             ),
             ("helm", ["upgrade", _, chart], _) => Self::scaling(chart, options),
             _ => None,
@@ -111,10 +104,7 @@ impl Step {
         let Self::Restart(pods) = self else {
             return Vec::new();
         };
-        Vec::from_iter(
-            pods.iter()
-                .map(|pod| format!("kaas-{}", split_number(pod).1)),
-        )
+        Vec::from_iter(pods.iter().map(|pod| format!("kaas-{}", split_number(pod).1)))
     }
 
     /// The same step as the changes of a plan. `None` if that is unknown.
@@ -122,17 +112,11 @@ impl Step {
         let brokers = &copy.volume()?.accepted()?.brokers;
         match self {
             Self::Restart(pods) => {
-                let Source::Kaas {
-                    stateful_set,
-                    release,
-                    ..
-                } = copy.extras.source.as_ref()?
+                let Source::Kaas { stateful_set, release, .. } = copy.extras.source.as_ref()?
                 else {
                     return None;
                 };
-                let set = stateful_set
-                    .clone()
-                    .unwrap_or_else(|| format!("{release}-kaas"));
+                let set = stateful_set.clone().unwrap_or_else(|| format!("{release}-kaas"));
                 let broker = |pod: &String| {
                     let id = format!("kaas{}", pod.strip_prefix(&set)?);
                     brokers.iter().any(|row| *row.id == *id).then_some(id)
@@ -145,16 +129,12 @@ impl Step {
                     how: ShutdownMode::default(),
                 }])
             }
-            Self::Scale {
-                count,
-                is_installed_chart: true,
-                ..
-            } => {
+            Self::Scale { count, is_installed_chart: true, .. } => {
                 let (count, id) = (usize::from(*count), |ordinal| format!("kaas-{ordinal}"));
                 let added = (brokers.len()..count).map(|ordinal| Change::Add { add: id(ordinal) });
-                let removed = (count..brokers.len()).rev().map(|ordinal| Change::Remove {
-                    remove: id(ordinal),
-                });
+                let removed = (count..brokers.len())
+                    .rev()
+                    .map(|ordinal| Change::Remove { remove: id(ordinal) });
                 Some(Vec::from_iter(added.chain(removed))).filter(|changes| !changes.is_empty())
             }
             Self::Scale { .. } | Self::Unknown => None,
@@ -169,11 +149,7 @@ pub(super) fn chart_labels(shown: &str) -> Option<String> {
         Some(value.trim().trim_matches('"'))
     };
     let version = field("version:")?.replace('+', "_");
-    Some(format!(
-        "{}-{version} {}",
-        field("name:")?,
-        field("appVersion:")?
-    ))
+    Some(format!("{}-{version} {}", field("name:")?, field("appVersion:")?))
 }
 
 #[cfg(test)]
@@ -190,11 +166,7 @@ mod tests {
             "kubectl -n kafka --context=eu delete pod prod-kaas-1",
             "/bin/kubectl delete pod/prod-kaas-1 --grace-period 0 --force",
         ] {
-            assert_eq!(
-                step(line),
-                Step::Restart(vec!["prod-kaas-1".to_owned()]),
-                "{line}"
-            );
+            assert_eq!(step(line), Step::Restart(vec!["prod-kaas-1".to_owned()]), "{line}");
         }
     }
 
@@ -202,14 +174,7 @@ mod tests {
     fn a_scaling_is_known_with_its_chart() {
         let line = "helm -n kafka upgrade prod kaas/kaas --version 0.3.7 --set=broker.replicaCount=4 --reuse-values";
         let chart = vec!["kaas/kaas".to_owned(), "--version=0.3.7".to_owned()];
-        assert_eq!(
-            step(line),
-            Step::Scale {
-                count: 4,
-                chart,
-                is_installed_chart: false
-            }
-        );
+        assert_eq!(step(line), Step::Scale { count: 4, chart, is_installed_chart: false });
     }
 
     #[test]

@@ -45,20 +45,13 @@ pub(super) const fn decide(facts: Facts) -> Verdict {
         Facts::NotReady { lacks_input: false } => (GateStatus::Failed, Ground::Readiness),
         Facts::NotReady { lacks_input: true } => (GateStatus::Unknown, Ground::Readiness),
         Facts::HarmedBefore => (GateStatus::Failed, Ground::LossBeforeStep),
+        Facts::Ran { exit: Exit::Failed, .. } => (GateStatus::Failed, Ground::FailedCommand),
         Facts::Ran {
-            exit: Exit::Failed, ..
-        } => (GateStatus::Failed, Ground::FailedCommand),
-        Facts::Ran {
-            exit: Exit::Succeeded,
-            has_settled: true,
-            comparison: Some(status),
-            ..
+            exit: Exit::Succeeded, has_settled: true, comparison: Some(status), ..
         }
-        | Facts::Ran {
-            has_loss: true,
-            comparison: Some(status @ GateStatus::Failed),
-            ..
-        } => (status, Ground::Comparison),
+        | Facts::Ran { has_loss: true, comparison: Some(status @ GateStatus::Failed), .. } => {
+            (status, Ground::Comparison)
+        }
         Facts::NotPrepared | Facts::Ran { .. } => (GateStatus::Unknown, Ground::Unfinished),
     };
     Verdict { status, ground }
@@ -70,23 +63,14 @@ mod tests {
 
     #[test]
     fn only_a_settled_step_that_succeeded_and_compares_well_passes() {
-        let comparisons = [
-            None,
-            Some(GateStatus::Passed),
-            Some(GateStatus::Failed),
-            Some(GateStatus::Unknown),
-        ];
+        let comparisons =
+            [None, Some(GateStatus::Passed), Some(GateStatus::Failed), Some(GateStatus::Unknown)];
         for exit in [Exit::Succeeded, Exit::Failed, Exit::Unknown] {
             for comparison in comparisons {
                 for (has_settled, has_loss) in
                     [(false, false), (false, true), (true, false), (true, true)]
                 {
-                    let verdict = decide(Facts::Ran {
-                        exit,
-                        has_settled,
-                        has_loss,
-                        comparison,
-                    });
+                    let verdict = decide(Facts::Ran { exit, has_settled, has_loss, comparison });
                     let is_sound = exit == Exit::Succeeded
                         && has_settled
                         && comparison == Some(GateStatus::Passed);

@@ -52,9 +52,7 @@ impl Ignore {
                             (row.partition, row.committed, row.end, row.lag) =
                                 (None, None, None, None);
                         }
-                        group
-                            .offsets
-                            .retain(|row| row.partition.is_some() || row.member.is_some());
+                        group.offsets.retain(|row| row.partition.is_some() || row.member.is_some());
                         group.reported_lag = None;
                     }
                     _ => _ = groups.remove(id),
@@ -81,10 +79,8 @@ impl Ignore {
         if self.is_empty() {
             return;
         }
-        let pinned = volume
-            .accepted()
-            .into_iter()
-            .flat_map(|assignment| &assignment.consumer_groups);
+        let pinned =
+            volume.accepted().into_iter().flat_map(|assignment| &assignment.consumer_groups);
         let with_file = volume.groups.iter().map(|file| file.group_id.as_str());
         for id in BTreeSet::from_iter(with_file.chain(pinned.map(|entry| &*entry.group_id))) {
             if self.exempt_group(id) {

@@ -3,10 +3,7 @@
 /// The entries of a line, without its comment. `None` if a quotation is broken.
 pub(super) fn entries(line: &str) -> Option<Vec<String>> {
     let mut marks = line.match_indices('#').filter_map(|(at, _)| line.get(..at));
-    let mut rest = marks
-        .find(|text| text.ends_with([' ', '\t']))
-        .unwrap_or(line)
-        .trim();
+    let mut rest = marks.find(|text| text.ends_with([' ', '\t'])).unwrap_or(line).trim();
     let mut entries = Vec::new();
     while let Some(value) = rest.strip_prefix("--ignore ") {
         let (entry, after) = value_of(value.trim_start())?;

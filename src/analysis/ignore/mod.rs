@@ -94,10 +94,7 @@ impl Entry {
     /// Whether the entry has a code, further names, no wildcard and no partition. Answers print such entries for a
     /// problem that affects several partitions.
     fn stands_for_state(&self) -> bool {
-        let is_exact = self
-            .patterns
-            .iter()
-            .all(|(_, pattern)| pattern.literal().is_some());
+        let is_exact = self.patterns.iter().all(|(_, pattern)| pattern.literal().is_some());
         is_exact && self.has(Field::Code) && self.patterns.len() > 1 && !self.has(Field::Partition)
     }
 }
@@ -141,10 +138,7 @@ impl Ignore {
     }
 
     fn push(&mut self, entry: Entry) {
-        let group = entry
-            .patterns
-            .iter()
-            .find(|(field, _)| *field == Field::Group);
+        let group = entry.patterns.iter().find(|(field, _)| *field == Field::Group);
         let indexes = match group.and_then(|(_, pattern)| pattern.literal()) {
             Some(id) => self.by_group.entry(id.clone()).or_default(),
             None => &mut self.others,
@@ -155,11 +149,7 @@ impl Ignore {
 
     /// An entry that accepts partitions which were already failing before a step accepts no further ones.
     pub(crate) fn confine_to(&mut self, failing: &[Subject]) {
-        for entry in self
-            .entries
-            .iter_mut()
-            .filter(|entry| entry.stands_for_state())
-        {
+        for entry in self.entries.iter_mut().filter(|entry| entry.stands_for_state()) {
             let own = failing.iter().filter(|subject| entry.matches(subject));
             entry.confined = own.cloned().collect();
         }
@@ -168,10 +158,7 @@ impl Ignore {
     /// The entries as they were written.
     #[must_use]
     pub fn texts(&self) -> Vec<String> {
-        self.entries
-            .iter()
-            .map(|entry| entry.text.clone())
-            .collect()
+        self.entries.iter().map(|entry| entry.text.clone()).collect()
     }
 
     /// Whether an entry matches.
@@ -187,15 +174,10 @@ impl Ignore {
 
     /// The indexes of the entries that match.
     fn matching(&self, subject: &Subject) -> impl Iterator<Item = usize> {
-        let of_group = subject
-            .get(Field::Group)
-            .and_then(|id| self.by_group.get(id));
+        let of_group = subject.get(Field::Group).and_then(|id| self.by_group.get(id));
         let indexes = of_group.into_iter().flatten().chain(&self.others);
-        let matches = |index: &usize| {
-            self.entries
-                .get(*index)
-                .is_some_and(|entry| entry.matches(subject))
-        };
+        let matches =
+            |index: &usize| self.entries.get(*index).is_some_and(|entry| entry.matches(subject));
         indexes.copied().filter(matches)
     }
 
@@ -267,10 +249,7 @@ impl Ignore {
             later.next().is_some_and(|next| next.starts_with(&start))
         };
         let shown = Vec::from_iter(
-            matches
-                .iter()
-                .filter(|entry| !is_start(entry))
-                .map(|entry| word(entry)),
+            matches.iter().filter(|entry| !is_start(entry)).map(|entry| word(entry)),
         );
         let unused =
             (self.entries.iter()).filter(|entry| !self.is_shared && entry.exempted.is_empty());
@@ -308,26 +287,20 @@ pub fn toggled(list: &str, subjects: &[Subject]) -> String {
 /// Names the partitions, unless they are too many to print. Entries that are kept for a whole rollout then accept
 /// no other partition, even after these have recovered.
 pub(crate) fn by_partition(subjects: Vec<Subject>) -> Option<Vec<Subject>> {
-    (subjects.len() <= PRINTED_MAX).then(|| {
-        subjects
-            .into_iter()
-            .map(Subject::naming_partition)
-            .collect()
-    })
+    (subjects.len() <= PRINTED_MAX)
+        .then(|| subjects.into_iter().map(Subject::naming_partition).collect())
 }
 
 /// The options that accept these subjects, and the number of entries that are left out. `None` without a subject.
 fn options_for(subjects: &[Subject], count_max: usize) -> Option<(String, usize)> {
     let mut all = entries(subjects);
     if all.len() > PRINTED_MAX {
-        let widened = subjects
-            .iter()
-            .map(|subject| match subject.get(Field::Code) {
-                Some(code) if code == registry::OFFSET_LOST.name => {
-                    subject.clone().without(Field::Group)
-                }
-                _ => subject.clone(),
-            });
+        let widened = subjects.iter().map(|subject| match subject.get(Field::Code) {
+            Some(code) if code == registry::OFFSET_LOST.name => {
+                subject.clone().without(Field::Group)
+            }
+            _ => subject.clone(),
+        });
         all = entries(&Vec::from_iter(widened));
     }
     let options = all.iter().take(count_max);
@@ -372,11 +345,7 @@ pub(crate) fn check_accepting(system: System, subjects: &[Subject]) -> Option<Re
     let codes = subjects
         .iter()
         .filter_map(|subject| Some((subject.get(Field::Code)?, std::slice::from_ref(subject))));
-    Some(Remedy::CheckAccepting {
-        system,
-        options,
-        problems: by_code(codes).join("; "),
-    })
+    Some(Remedy::CheckAccepting { system, options, problems: by_code(codes).join("; ") })
 }
 
 impl Answer {

@@ -67,8 +67,7 @@ impl Subject {
 
     /// Adds the name of a kind.
     pub(crate) fn of_kind(self, kind: &Kind) -> Self {
-        self.with(Field::Code, kind.name)
-            .stored_as(kind.stored_as.first().copied())
+        self.with(Field::Code, kind.name).stored_as(kind.stored_as.first().copied())
     }
 
     /// Lets an entry with this code match too, because stored lists have it.
@@ -144,8 +143,6 @@ impl Subject {
 #[must_use]
 pub fn entries<'s>(subjects: impl IntoIterator<Item = &'s Subject>) -> Vec<String> {
     let mut seen = BTreeSet::new();
-    let distinct = subjects
-        .into_iter()
-        .filter(|subject| seen.insert(&subject.names));
+    let distinct = subjects.into_iter().filter(|subject| seen.insert(&subject.names));
     distinct.map(Subject::entry).collect()
 }

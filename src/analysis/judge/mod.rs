@@ -100,17 +100,15 @@ impl Condition {
         let (is_violated, may_be_violated) = match self {
             Self::Urgent => (problem.harm().urgency == Urgency::ActNow, false),
             Self::Severity(lowest) => (problem.is_finding && kind.severity <= lowest, false),
-            Self::Unhealthy => (
-                kind.severity != Severity::Info,
-                kind.heading.is_some() || kind.suspects_broker(),
-            ),
+            Self::Unhealthy => {
+                (kind.severity != Severity::Info, kind.heading.is_some() || kind.suspects_broker())
+            }
             Self::Kind(wanted) => (kind == wanted, false),
             Self::Worse => (problem.standing <= Standing::Unknown, false),
             Self::Restart => (problem.holds_restart(), false),
-            Self::Unpredictable => (
-                false,
-                kind.severity == Severity::Error || kind.suspects_broker(),
-            ),
+            Self::Unpredictable => {
+                (false, kind.severity == Severity::Error || kind.suspects_broker())
+            }
         };
         // What needs action now is worth acting on even if it is only suspected.
         let is_sure = problem.standing != Standing::Unknown || self == Self::Urgent;

@@ -43,10 +43,7 @@ impl Blockage {
                 let transaction = facts.transaction?;
                 Some(Self::Marker {
                     is_commit: facts.marker? == MarkerType::Commit,
-                    groups: groups
-                        .get(&transaction)
-                        .map(|ids| ids.to_vec())
-                        .unwrap_or_default(),
+                    groups: groups.get(&transaction).map(|ids| ids.to_vec()).unwrap_or_default(),
                     transaction,
                     coordinator: facts.coordinator,
                     recipient: facts.broker?,
@@ -60,17 +57,12 @@ impl Blockage {
         replicas: &Replicas,
         counts: impl Fn(&Partition) -> bool,
     ) -> Vec<Self> {
-        let offline = replicas
-            .partitions
-            .iter()
-            .filter(|one| one.row.leader.is_none() && counts(one));
+        let offline =
+            replicas.partitions.iter().filter(|one| one.row.leader.is_none() && counts(one));
         offline
             .map(|one| {
-                let (running, down) = one
-                    .row
-                    .replicas
-                    .iter()
-                    .partition(|id| replicas.running.contains(id));
+                let (running, down) =
+                    one.row.replicas.iter().partition(|id| replicas.running.contains(id));
                 Self::Leaderless {
                     topic: one.topic.clone(),
                     partition: one.row.index,

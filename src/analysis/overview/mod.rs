@@ -170,11 +170,7 @@ impl Overview {
     /// The groups that its cards mark, each with its worst line.
     #[must_use]
     pub fn diagnosed(&self) -> Diagnosed {
-        let harm = |line: usize| {
-            self.lines
-                .get(line)
-                .map(|line| (line.tone, line.label.clone()))
-        };
+        let harm = |line: usize| self.lines.get(line).map(|line| (line.tone, line.label.clone()));
         let affected = self.cards.iter().flat_map(|card| &card.affected);
         let blamed = self.cards.iter().filter(|card| card.is_blamed);
         // The first finding blames the broker. Only a stalled group's line can stand before its line.
@@ -202,9 +198,7 @@ impl Overview {
             first.is_some_and(|first| is_of_transaction(first) && is_of_transaction(one))
         });
         let blockages = Blockage::markers(alike);
-        let blamed = first
-            .filter(|first| first.kind.matters())
-            .and_then(Problem::broker);
+        let blamed = first.filter(|first| first.kind.matters()).and_then(Problem::broker);
         let (lines, worst) = lines(groups, findings.iter().copied(), lagging);
         let mut listed =
             BTreeMap::from_iter(cards.filter_map(|card| Some((card.broker.clone()?, card))));
@@ -215,17 +209,11 @@ impl Overview {
         for (index, &(id, broker, is_unserved)) in groups.iter().enumerate() {
             let card = match broker.and_then(|broker| listed.get_mut(broker)) {
                 Some(card) => card,
-                None => unlisted
-                    .entry((broker, is_unserved))
-                    .or_insert_with(|| Card {
-                        broker: broker.map(str::to_owned),
-                        state: if is_unserved {
-                            State::Absent
-                        } else {
-                            State::Unknown
-                        },
-                        ..Card::default()
-                    }),
+                None => unlisted.entry((broker, is_unserved)).or_insert_with(|| Card {
+                    broker: broker.map(str::to_owned),
+                    state: if is_unserved { State::Absent } else { State::Unknown },
+                    ..Card::default()
+                }),
             };
             match worst.get(id) {
                 Some(line) => card.affected.push((*line, index, id.to_owned())),
@@ -254,10 +242,7 @@ fn is_of_transaction(finding: &Problem) -> bool {
 
 fn find_group(groups: &[Placed<'_>], id: Option<&str>) -> Option<(usize, String)> {
     let id = id?;
-    Some((
-        groups.iter().position(|group| group.0 == id)?,
-        id.to_owned(),
-    ))
+    Some((groups.iter().position(|group| group.0 == id)?, id.to_owned()))
 }
 
 /// The first group that a finding of the worst severity names. `findings` come worst first.
@@ -279,9 +264,8 @@ fn lines<'a>(
     let empty = |rank, kind| (rank, kind, Vec::new(), BTreeSet::new(), BTreeSet::new());
     for (rank, (index, finding)) in (1..).zip(findings) {
         let kind = finding.harm();
-        let (.., indexes, ids, brokers) = headings
-            .entry(key(kind))
-            .or_insert_with(|| empty(rank, kind));
+        let (.., indexes, ids, brokers) =
+            headings.entry(key(kind)).or_insert_with(|| empty(rank, kind));
         indexes.push(index);
         if kind == registry::NO_BROKER_ALIVE {
             ids.extend(groups.iter().filter(|group| group.2).map(|group| group.0));
@@ -291,14 +275,8 @@ fn lines<'a>(
         }
     }
     for (kind, id) in lagging {
-        let rank = if kind.urgency == Urgency::ActNow {
-            0
-        } else {
-            usize::MAX
-        };
-        let (.., ids, _) = headings
-            .entry(key(kind))
-            .or_insert_with(|| empty(rank, kind));
+        let rank = if kind.urgency == Urgency::ActNow { 0 } else { usize::MAX };
+        let (.., ids, _) = headings.entry(key(kind)).or_insert_with(|| empty(rank, kind));
         ids.insert(id);
     }
     let mut headings = Vec::from_iter(headings.into_values());

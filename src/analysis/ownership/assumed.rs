@@ -26,10 +26,8 @@ pub(super) fn offset_losses(events: &[Event], group: &str) -> Vec<(Millis, Optio
             }
             EventKind::OffsetsRemoved { offsets } if is_own => {
                 losses.extend(offsets.iter().map(|removed| {
-                    let partition = Partition {
-                        topic: removed.topic.clone(),
-                        partition: removed.partition,
-                    };
+                    let partition =
+                        Partition { topic: removed.topic.clone(), partition: removed.partition };
                     (event.at, Some(partition))
                 }));
             }
@@ -115,10 +113,8 @@ impl<'r> Offsets<'r> {
 
     /// `time` must not decrease between calls.
     pub(super) fn backlog_at(&mut self, time: Millis) -> Backlog {
-        while let Some((span, later)) = self
-            .spans
-            .split_first()
-            .filter(|(span, _)| span.start <= time)
+        while let Some((span, later)) =
+            self.spans.split_first().filter(|(span, _)| span.start <= time)
         {
             self.advance(span.start);
             self.enter(span);
@@ -132,10 +128,8 @@ impl<'r> Offsets<'r> {
     }
 
     fn enter(&mut self, span: &Span) {
-        let revoked = self
-            .readers
-            .iter()
-            .find(|reader| Some(reader.owner.consumer) == span.revoked_by);
+        let revoked =
+            self.readers.iter().find(|reader| Some(reader.owner.consumer) == span.revoked_by);
         if let Some(reader) = revoked.copied().filter(|reader| {
             let status = reader.owner.status;
             !status.is_rejoining && (status.can_commit || span.commits_on_close)
@@ -145,22 +139,14 @@ impl<'r> Offsets<'r> {
         if span.consumption == Consumption::Deleted {
             (self.processed, self.lag_start, self.committed) = (self.end, self.end, None);
         }
-        self.is_producing = !matches!(
-            span.consumption,
-            Consumption::Starting | Consumption::Deleted
-        );
+        self.is_producing =
+            !matches!(span.consumption, Consumption::Starting | Consumption::Deleted);
         let earlier = std::mem::take(&mut self.readers);
         for owner in span.owners.into_iter().flatten() {
-            let known = earlier
-                .iter()
-                .find(|reader| reader.owner.consumer == owner.consumer);
+            let known = earlier.iter().find(|reader| reader.owner.consumer == owner.consumer);
             let reader = match known {
                 Some(known) => self.continue_reader(*known, owner),
-                None => Reader {
-                    owner,
-                    position: self.first_position(),
-                    assigned_at: self.now,
-                },
+                None => Reader { owner, position: self.first_position(), assigned_at: self.now },
             };
             self.readers.push(reader);
         }
@@ -204,20 +190,12 @@ impl<'r> Offsets<'r> {
         let produced = rate(self.workload.produced) * u64::from(self.is_producing);
         let (end, processed) = (self.end, rate(self.workload.processed));
         let mut last_commit = None;
-        for reader in self
-            .readers
-            .iter_mut()
-            .filter(|reader| reader.owner.status.is_processing)
-        {
+        for reader in self.readers.iter_mut().filter(|reader| reader.owner.status.is_processing) {
             let (start, status) = (reader.position, reader.owner.status);
             let position =
                 |at: Millis| (start + processed * (at - from)).min(end + produced * (at - from));
-            let interval = Millis::from(
-                status
-                    .auto_commit_interval_ms
-                    .unwrap_or(COMMIT_INTERVAL_MS)
-                    .max(1),
-            );
+            let interval =
+                Millis::from(status.auto_commit_interval_ms.unwrap_or(COMMIT_INTERVAL_MS).max(1));
             let due_by = |at: Millis| at - at.saturating_sub(reader.assigned_at) % interval;
             let mut commit_at = due_by(time);
             for outage in self.outages.iter().rev() {

@@ -53,10 +53,7 @@ pub(super) fn replay_entries<'l>(
     group: &str,
     end: Millis,
 ) -> Ownership {
-    let mut builder = Builder {
-        truncated_at,
-        ..Builder::default()
-    };
+    let mut builder = Builder { truncated_at, ..Builder::default() };
     let nothing = OwnedPartitions::default();
     for (at, entry) in entries {
         match entry {
@@ -76,11 +73,9 @@ pub(super) fn replay_entries<'l>(
                 builder.may_start_earlier |= !owned.status.starts_at_end;
                 builder.set_owned(id, owned, *at);
             }
-            Entry::Reads(id, reads) => builder.set_reads(
-                id,
-                Some(&**reads).filter(|reads| *reads.group == *group),
-                *at,
-            ),
+            Entry::Reads(id, reads) => {
+                builder.set_reads(id, Some(&**reads).filter(|reads| *reads.group == *group), *at)
+            }
             // The consumer has restarted in another group.
             Entry::Owned(id, _) if builder.owned.contains_key(&**id) => {
                 builder.set_owned(id, &nothing, *at);
@@ -113,10 +108,7 @@ pub(super) fn replay_entries<'l>(
 /// The rates of the slowest consumer, if all agree on the end offsets.
 fn workload(rates: &BTreeSet<Option<(u32, u32)>>) -> Option<Workload> {
     let ((produced, processed), (most, _)) = (*rates.first()?).zip(*rates.last()?)?;
-    (produced == most).then_some(Workload {
-        produced,
-        processed,
-    })
+    (produced == most).then_some(Workload { produced, processed })
 }
 
 impl<'l> Builder<'l> {
@@ -124,12 +116,7 @@ impl<'l> Builder<'l> {
         let Some(consumer) = self.owned.get(id).map(|(index, _)| usize_of(*index)) else {
             return;
         };
-        for (partition, _) in self
-            .reads
-            .remove(id)
-            .into_iter()
-            .flat_map(|before| &before.cursors)
-        {
+        for (partition, _) in self.reads.remove(id).into_iter().flat_map(|before| &before.cursors) {
             let mut cursors = self.row(partition, at).cursors.iter_mut();
             if let Some(logged) = cursors.rfind(|logged| logged.consumer == consumer) {
                 logged.end = Some(at);
@@ -137,12 +124,7 @@ impl<'l> Builder<'l> {
         }
         self.reads.extend(after.map(|after| (id, after)));
         for (partition, cursor) in after.into_iter().flat_map(|after| &after.cursors) {
-            let logged = LoggedCursor {
-                consumer,
-                cursor: *cursor,
-                start: at,
-                end: None,
-            };
+            let logged = LoggedCursor { consumer, cursor: *cursor, start: at, end: None };
             self.row(partition, at).cursors.push(logged);
         }
     }
@@ -161,9 +143,8 @@ impl<'l> Builder<'l> {
     fn add_rows(&mut self, at: Millis) {
         let topics = self.topics.clone();
         let subscribed = Vec::from_iter(self.subscribed.keys().copied());
-        let partitions = subscribed
-            .into_iter()
-            .flat_map(|topic| partitions_of(topic, &topics.counts));
+        let partitions =
+            subscribed.into_iter().flat_map(|topic| partitions_of(topic, &topics.counts));
         for partition in partitions.take(UNASSIGNED_TRACKED_MAX) {
             self.row(&partition, at);
         }
@@ -183,10 +164,7 @@ impl<'l> Builder<'l> {
         let consumer = known.map_or(u32_of(self.consumers.len()), |(index, _)| index);
         self.consumers.extend(known.is_none().then(|| id.clone()));
         self.owned.insert(id, (consumer, after));
-        let owner = Owner {
-            consumer,
-            status: after.status,
-        };
+        let owner = Owner { consumer, status: after.status };
         if let Some((_, before)) = known {
             let revoked_by = after.status.revokes_cleanly.then_some(owner);
             for partition in before.difference(after) {
@@ -231,11 +209,7 @@ impl OpenRow {
             }
         }
         self.was_assigned = true;
-        match self
-            .owners
-            .iter_mut()
-            .find(|known| known.consumer == owner.consumer)
-        {
+        match self.owners.iter_mut().find(|known| known.consumer == owner.consumer) {
             Some(known) if *known == owner => return,
             Some(known) => *known = owner,
             None => self.owners.push(owner),
@@ -251,10 +225,9 @@ impl OpenRow {
                 (Consumption::Consumed(one.index()), [Some(one), None])
             }
             [one] => (Consumption::Stalled(one.index()), [Some(one), None]),
-            [first, .., last] => (
-                Consumption::Duplicate(first.index(), last.index()),
-                [Some(first), Some(last)],
-            ),
+            [first, .., last] => {
+                (Consumption::Duplicate(first.index(), last.index()), [Some(first), Some(last)])
+            }
         };
         self.spans.push(Span {
             start,

@@ -32,41 +32,27 @@ pub fn commits<'e>(events: impl IntoIterator<Item = &'e Event>, group: &str) -> 
     while let Some(event) = events.next() {
         let (at, is_fenced) = (
             event.at,
-            events
-                .peek()
-                .is_some_and(|next| next.rule.as_str() == FENCE.id && is_fenced(next)),
+            events.peek().is_some_and(|next| next.rule.as_str() == FENCE.id && is_fenced(next)),
         );
         let mut add = |offsets: &[PartitionOffset], is_kept: bool| {
             for committed in offsets {
                 let (topic, partition) = (committed.topic.clone(), committed.partition);
                 let offset = committed.offset.filter(|_| is_kept);
-                all.entry(Partition { topic, partition })
-                    .or_default()
-                    .push(Commit { at, offset });
+                all.entry(Partition { topic, partition }).or_default().push(Commit { at, offset });
             }
         };
         match &event.what {
             EventKind::OffsetsStored { offsets, producer } => match producer {
-                Some(_) => open
-                    .entry(*producer)
-                    .or_default()
-                    .extend_from_slice(offsets),
+                Some(_) => open.entry(*producer).or_default().extend_from_slice(offsets),
                 None if is_fenced => {}
                 None => add(offsets, true),
             },
             EventKind::TransactionEnded { producer, commit } => {
-                add(
-                    &open
-                        .remove(producer)
-                        .filter(|_| *commit)
-                        .unwrap_or_default(),
-                    true,
-                );
+                add(&open.remove(producer).filter(|_| *commit).unwrap_or_default(), true);
             }
             EventKind::OffsetsRemoved { offsets } => add(offsets, false),
             what if event.deletes_group() || matches!(what, EventKind::FileRemoved { .. }) => {
-                all.values_mut()
-                    .for_each(|commits| commits.push(Commit { at, offset: None }));
+                all.values_mut().for_each(|commits| commits.push(Commit { at, offset: None }));
             }
             _ => {}
         }
@@ -82,28 +68,14 @@ pub fn is_fenced(event: &Event) -> bool {
 
 /// Adds what kaas has lost by writing the group's file without loading it.
 pub(super) fn add_overwrites(all: &mut Commits, system: &System, group: &str) {
-    let overwrites = system
-        .kaas()
-        .into_iter()
-        .flat_map(|kaas| kaas.lost_offsets().overwrites());
+    let overwrites = system.kaas().into_iter().flat_map(|kaas| kaas.lost_offsets().overwrites());
     for lost in overwrites.filter(|lost| *lost.group == *group) {
         let Some((topic, partition)) = parse_key(&lost.key) else {
             continue;
         };
-        let commits = all
-            .entry(Partition {
-                topic: topic.into(),
-                partition,
-            })
-            .or_default();
+        let commits = all.entry(Partition { topic: topic.into(), partition }).or_default();
         // A commit in the same millisecond comes later, or else the offset would not be lost.
         let index = commits.partition_point(|commit| commit.at < lost.at);
-        commits.insert(
-            index,
-            Commit {
-                at: lost.at,
-                offset: lost.left,
-            },
-        );
+        commits.insert(index, Commit { at: lost.at, offset: lost.left });
     }
 }

@@ -87,9 +87,7 @@ impl Disruption {
         for (group, history) in groups {
             let history = history.borrow();
             total.has_uncounted_records |= history.workload.is_none();
-            total
-                .rates
-                .extend(history.workload.map(|rates| rates.produced));
+            total.rates.extend(history.workload.map(|rates| rates.produced));
             let skipped = |total: &Self| total.records.map_or(0, |records| records.skipped);
             let before = skipped(&total);
             for row in &history.rows {
@@ -130,10 +128,7 @@ impl Disruption {
         });
         if let Some(first) =
             last.filter(|first| is_open && is_paused(first) && first.start >= start)
-            && self
-                .open
-                .as_ref()
-                .is_none_or(|open| first.start < open.time.start)
+            && self.open.as_ref().is_none_or(|open| first.start < open.time.start)
         {
             let (group, time) = (group.clone(), first.start..history.end);
             self.open = Some(Pause { group, time });
@@ -174,12 +169,7 @@ impl Disruption {
                 && let Some(consumer) = history.consumers.get(old.consumer).cloned()
             {
                 let (group, time) = (group.clone(), end.min(new.start)..new.start);
-                self.rewind = Some(Rewind {
-                    group,
-                    consumer,
-                    time,
-                    records,
-                });
+                self.rewind = Some(Rewind { group, consumer, time, records });
             }
         }
     }

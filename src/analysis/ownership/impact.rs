@@ -68,19 +68,13 @@ impl RunImpact {
                 repeated_records: counts.map(|counts| counts.repeated),
                 skipped_records: counts.map(|counts| counts.skipped),
                 records_at_risk: counts.map(|counts| counts.at_risk),
-                unconsumed_ms: impact
-                    .partitions
-                    .values()
-                    .map(|stats| stats.unread_ms)
-                    .sum(),
+                unconsumed_ms: impact.partitions.values().map(|stats| stats.unread_ms).sum(),
             };
             GroupImpact { group_id, harm }
         };
         let groups = Vec::from_iter(simulation.impact().into_iter().map(group));
         let sum = |of: fn(&Harm) -> Option<u64>| {
-            groups.iter().try_fold(0, |sum: u64, group| {
-                Some(sum.saturating_add(of(&group.harm)?))
-            })
+            groups.iter().try_fold(0, |sum: u64, group| Some(sum.saturating_add(of(&group.harm)?)))
         };
         let total = Harm {
             repeated_records: sum(|harm| harm.repeated_records),
@@ -88,11 +82,7 @@ impl RunImpact {
             records_at_risk: sum(|harm| harm.records_at_risk),
             unconsumed_ms: groups.iter().map(|group| group.harm.unconsumed_ms).sum(),
         };
-        Self {
-            counted_until_ms: simulation.now(),
-            total,
-            groups,
-        }
+        Self { counted_until_ms: simulation.now(), total, groups }
     }
 }
 
@@ -120,14 +110,8 @@ pub(super) fn by_group(log: &OwnershipLog) -> BTreeMap<&str, Vec<&(Millis, Entry
         };
         // A consumer that restarts in another group ends its entry of this kind in the former one.
         let former = consumer.and_then(|key| last_groups.insert(key, group));
-        for group in former
-            .filter(|former| *former != group)
-            .into_iter()
-            .chain([group])
-        {
-            all.entry(group)
-                .or_insert_with(|| Vec::from_iter(topics))
-                .push(logged);
+        for group in former.filter(|former| *former != group).into_iter().chain([group]) {
+            all.entry(group).or_insert_with(|| Vec::from_iter(topics)).push(logged);
         }
     }
     all

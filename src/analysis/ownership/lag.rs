@@ -23,10 +23,7 @@ pub struct Workload {
 
 impl Default for Workload {
     fn default() -> Self {
-        Self {
-            produced: 10,
-            processed: 30,
-        }
+        Self { produced: 10, processed: 30 }
     }
 }
 
@@ -85,17 +82,10 @@ impl Ownership {
         let mut times: Vec<_> = (0..=count).map(time).collect();
         // In a long run, a whole interruption can lie between two samples.
         let waits = self.waits.iter().filter(|wait| wait.start >= self.start);
-        times.extend(
-            waits
-                .flat_map(|wait| [wait.start, wait.end])
-                .take(times.len()),
-        );
+        times.extend(waits.flat_map(|wait| [wait.start, wait.end]).take(times.len()));
         times.sort();
         let mut lag = Lag {
-            samples: times
-                .into_iter()
-                .map(|at| (at, Backlog::default()))
-                .collect(),
+            samples: times.into_iter().map(|at| (at, Backlog::default())).collect(),
             ..Lag::default()
         };
         for row in &self.rows {
@@ -131,10 +121,6 @@ impl Lag {
     /// The greatest sample.
     #[must_use]
     pub fn peak(&self) -> u64 {
-        self.samples
-            .iter()
-            .map(|(_, backlog)| backlog.lag)
-            .max()
-            .unwrap_or_default()
+        self.samples.iter().map(|(_, backlog)| backlog.lag).max().unwrap_or_default()
     }
 }

@@ -126,9 +126,7 @@ struct Owner {
 
 impl Row {
     fn since_assigned(&self) -> impl Iterator<Item = &Span> {
-        self.spans
-            .iter()
-            .skip_while(|span| span.owners == [None; 2])
+        self.spans.iter().skip_while(|span| span.owners == [None; 2])
     }
 
     /// The intervals in which the partition is not consumed, each with whether it had an owner that did not poll. An
@@ -165,12 +163,7 @@ impl Ownership {
     /// The history of a group over a whole playback.
     #[must_use]
     pub fn of(playback: &Playback, group: &str) -> Self {
-        Self::of_run(
-            playback.last_state(),
-            playback.events(),
-            group,
-            playback.end(),
-        )
+        Self::of_run(playback.last_state(), playback.events(), group, playback.end())
     }
 
     /// The same for a run that has these events, and the state `last` at `end`.
@@ -188,13 +181,11 @@ impl Ownership {
     ) -> impl Iterator<Item = (Arc<str>, Self)> {
         let (log, end) = (simulation.clients().ownership_log(), simulation.now());
         let groups = impact::by_group(log).into_iter();
-        groups
-            .filter(move |(group, _)| counts(group))
-            .map(move |(group, entries)| {
-                let history =
-                    build::replay_entries(entries.into_iter(), log.truncated_at(), group, end);
-                (group.into(), history)
-            })
+        groups.filter(move |(group, _)| counts(group)).map(move |(group, entries)| {
+            let history =
+                build::replay_entries(entries.into_iter(), log.truncated_at(), group, end);
+            (group.into(), history)
+        })
     }
 
     /// Like [`Self::of`]. A run ends as soon as it has recovered, so this simulates a little longer
@@ -216,21 +207,15 @@ impl Ownership {
         }
         let longer = Self::of_log(later.clients().ownership_log(), group, end);
         let spans = |row: &Row| row.spans.clone();
-        if longer
-            .rows
-            .iter()
-            .map(spans)
-            .ne(history.rows.iter().map(spans))
-        {
+        if longer.rows.iter().map(spans).ne(history.rows.iter().map(spans)) {
             return history;
         }
         let events = later.drain_events();
-        Self {
-            end,
-            rows: longer.rows,
-            ..history
-        }
-        .with_commits(playback.events().iter().chain(&events), &later, group)
+        Self { end, rows: longer.rows, ..history }.with_commits(
+            playback.events().iter().chain(&events),
+            &later,
+            group,
+        )
     }
 
     /// Leaves out the time before `start`.
@@ -245,10 +230,8 @@ impl Ownership {
     /// When consumers revoked a row's partition in order, even if it had an owner again at once.
     pub fn revocations<'r>(&self, row: &'r Row) -> impl Iterator<Item = Millis> + use<'r> {
         let start = self.start;
-        let revoking = row
-            .spans
-            .iter()
-            .filter(move |span| span.revoked_by.is_some() && span.start >= start);
+        let revoking =
+            row.spans.iter().filter(move |span| span.revoked_by.is_some() && span.start >= start);
         revoking.map(|span| span.start)
     }
 
@@ -293,11 +276,7 @@ impl Ownership {
             match intervals.last_mut() {
                 _ if end <= start => {}
                 Some(last) if last.consumption == span.consumption => last.end = end,
-                _ => intervals.push(Interval {
-                    start,
-                    end,
-                    consumption: span.consumption,
-                }),
+                _ => intervals.push(Interval { start, end, consumption: span.consumption }),
             }
         }
         intervals
@@ -306,10 +285,7 @@ impl Ownership {
     /// When the first partition was assigned.
     #[must_use]
     pub fn first_assignment(&self) -> Option<Millis> {
-        self.rows
-            .iter()
-            .filter_map(|row| Some(row.since_assigned().next()?.start))
-            .min()
+        self.rows.iter().filter_map(|row| Some(row.since_assigned().next()?.start)).min()
     }
 
     /// The times in which any partition waits. What has not ended lasts to [`Millis::MAX`].

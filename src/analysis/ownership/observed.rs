@@ -56,15 +56,7 @@ pub struct ObservedRow {
 
 impl Observed {
     pub(super) fn lag(&self) -> Lag {
-        let sample = |&(at, lag): &(Millis, u64)| {
-            (
-                at,
-                Backlog {
-                    lag,
-                    unprocessed: lag,
-                },
-            )
-        };
+        let sample = |&(at, lag): &(Millis, u64)| (at, Backlog { lag, unprocessed: lag });
         Lag {
             samples: self.lag.iter().map(sample).collect(),
             repeated: self.fetched_again.unwrap_or_default(),
@@ -83,10 +75,7 @@ impl From<Arc<Observed>> for Ownership {
             commits_on_close: false,
         };
         let row = |row: &ObservedRow| Row {
-            partition: Partition {
-                topic: row.topic.clone(),
-                partition: row.partition,
-            },
+            partition: Partition { topic: row.topic.clone(), partition: row.partition },
             spans: row.spans.iter().map(span).collect(),
             cursors: Vec::new(),
             lifetimes: Vec::new(),
@@ -96,11 +85,7 @@ impl From<Arc<Observed>> for Ownership {
         Self {
             start: observed.lag.first().map_or(observed.end, |(at, _)| *at),
             end: observed.end,
-            consumers: observed
-                .members
-                .iter()
-                .map(|member| member.name.clone())
-                .collect(),
+            consumers: observed.members.iter().map(|member| member.name.clone()).collect(),
             rows: observed.rows.iter().map(row).collect(),
             observed: Some(observed),
             ..Self::default()

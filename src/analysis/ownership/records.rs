@@ -78,9 +78,7 @@ impl Row {
     /// Whether the partition is first created after a time.
     #[must_use]
     pub fn is_created_after(&self, at: Millis) -> bool {
-        self.lifetimes
-            .first()
-            .is_some_and(|first| first.created_at > at)
+        self.lifetimes.first().is_some_and(|first| first.created_at > at)
     }
 }
 
@@ -95,10 +93,7 @@ impl Ownership {
     #[must_use]
     pub fn partition_records(&self, row: &Row, at: Millis) -> Option<PartitionRecords> {
         let produced = self.workload?.produced;
-        let current = row
-            .lifetimes
-            .iter()
-            .rfind(|lifetime| lifetime.created_at <= at);
+        let current = row.lifetimes.iter().rfind(|lifetime| lifetime.created_at <= at);
         let current = current.filter(|lifetime| lifetime.deleted_at.is_none_or(|end| at < end));
         Some(current.map_or_else(PartitionRecords::default, |lifetime| {
             self.records_in(row, *lifetime, produced, at)
@@ -109,10 +104,7 @@ impl Ownership {
     #[must_use]
     pub fn record_counts(&self, row: &Row, at: Millis) -> Option<RecordCounts> {
         let produced = self.workload?.produced;
-        let lifetimes = row
-            .lifetimes
-            .iter()
-            .filter(|lifetime| lifetime.created_at <= at);
+        let lifetimes = row.lifetimes.iter().filter(|lifetime| lifetime.created_at <= at);
         let counts = lifetimes.map(|lifetime| {
             let end = lifetime.deleted_at.map_or(at, |end| end.min(at));
             self.records_in(row, *lifetime, produced, end).counts()
@@ -133,9 +125,7 @@ impl Ownership {
         produced: u32,
         at: Millis,
     ) -> PartitionRecords {
-        let Lifetime {
-            created_at, is_new, ..
-        } = lifetime;
+        let Lifetime { created_at, is_new, .. } = lifetime;
         let known = row.commits.partition_point(|commit| commit.at <= at);
         let commits = row.commits.iter().take(known).rev();
         let commits = commits.take_while(|commit| commit.at >= created_at);
@@ -144,23 +134,13 @@ impl Ownership {
         let records = Records {
             end: end_offset(produced, created_at, at).unsigned_abs(),
             committed,
-            lost: committed
-                .is_none()
-                .then(|| commits.flatten().next())
-                .flatten(),
+            lost: committed.is_none().then(|| commits.flatten().next()).flatten(),
             reads: reads(&row.cursors, created_at, at),
         };
         let first_read = records.reads.iter().map(|read| read.offsets.start).min();
         let next_start = committed.or(self.starts_at_end.then_some(records.end));
-        let missed = first_read
-            .or(next_start)
-            .filter(|_| is_new)
-            .unwrap_or_default();
-        PartitionRecords {
-            records,
-            is_new,
-            missed,
-        }
+        let missed = first_read.or(next_start).filter(|_| is_new).unwrap_or_default();
+        PartitionRecords { records, is_new, missed }
     }
 }
 
@@ -177,11 +157,7 @@ fn reads(cursors: &[LoggedCursor], created_at: Millis, at: Millis) -> Vec<Read> 
             Some(read) if read.offsets.end == from => {
                 (read.offsets.end, read.is_current) = (to, is_current);
             }
-            _ => reads.push(Read {
-                consumer,
-                offsets: from..to,
-                is_current,
-            }),
+            _ => reads.push(Read { consumer, offsets: from..to, is_current }),
         }
     }
     reads
@@ -191,12 +167,7 @@ impl Records {
     /// The processed records that lie ahead of the present consumer.
     #[must_use]
     pub fn to_repeat(&self) -> Option<Range<u64>> {
-        let position = self
-            .reads
-            .last()
-            .filter(|last| last.is_current)?
-            .offsets
-            .end;
+        let position = self.reads.last().filter(|last| last.is_current)?.offsets.end;
         let processed = self
             .reads
             .iter()
@@ -257,10 +228,7 @@ impl PartitionRecords {
     pub(super) fn backlog(&self) -> Backlog {
         let waiting = self.end.saturating_sub(self.missed);
         if self.is_new && self.reads.is_empty() {
-            Backlog {
-                lag: waiting,
-                unprocessed: waiting,
-            }
+            Backlog { lag: waiting, unprocessed: waiting }
         } else {
             self.records.backlog()
         }
@@ -291,10 +259,7 @@ impl Deref for PartitionRecords {
 
 impl From<Records> for PartitionRecords {
     fn from(records: Records) -> Self {
-        Self {
-            records,
-            ..Self::default()
-        }
+        Self { records, ..Self::default() }
     }
 }
 

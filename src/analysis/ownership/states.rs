@@ -9,10 +9,7 @@ pub(super) type States = Vec<(Millis, Option<GroupState>)>;
 
 pub(super) fn of(events: &[Event], group: &str) -> States {
     let (mut states, mut holder) = (Vec::new(), None);
-    for event in events
-        .iter()
-        .filter(|event| event.group.as_deref().is_none_or(|id| id == group))
-    {
+    for event in events.iter().filter(|event| event.group.as_deref().is_none_or(|id| id == group)) {
         let state = match event.what {
             Kind::StateChanged { to: state, .. } | Kind::GroupLoaded { state, .. } => Some(state),
             Kind::BrokerStopped

@@ -48,31 +48,17 @@ impl TimerWait {
 }
 
 pub(super) fn waits(ownership: &Ownership, events: &[Event], group: &str) -> Vec<TimerWait> {
-    let intervals = ownership
-        .rows
-        .iter()
-        .flat_map(|row| ownership.intervals(row));
-    let mut gaps: Vec<Interval> = intervals
-        .filter(|interval| interval.consumption.is_interrupted())
-        .collect();
-    let of_group = events
-        .iter()
-        .filter(|event| event.group.as_deref() == Some(group));
+    let intervals = ownership.rows.iter().flat_map(|row| ownership.intervals(row));
+    let mut gaps: Vec<Interval> =
+        intervals.filter(|interval| interval.consumption.is_interrupted()).collect();
+    let of_group = events.iter().filter(|event| event.group.as_deref() == Some(group));
     let (mut expiries, mut protocols, mut last_start) = (Vec::new(), Protocols::default(), 0);
     let mut refreshes = Vec::new();
     for event in of_group {
         protocols.update(event);
-        last_start = if event.what == EventKind::ClientStarted {
-            event.at
-        } else {
-            last_start
-        };
+        last_start = if event.what == EventKind::ClientStarted { event.at } else { last_start };
         if event.because.timer() == Some(Timer::Metadata) && protocols.is_classic(event) {
-            refreshes.push(TimerWait {
-                start: 0,
-                end: event.at,
-                setting: TimerWait::METADATA,
-            });
+            refreshes.push(TimerWait { start: 0, end: event.at, setting: TimerWait::METADATA });
         }
         if let Some(setting) = setting(event, protocols.is_classic(event))
             && !TimerWait::is_incidental(event, events)
@@ -83,17 +69,12 @@ pub(super) fn waits(ownership: &Ownership, events: &[Event], group: &str) -> Vec
             } else {
                 last_start
             };
-            expiries.push(TimerWait {
-                start,
-                end: event.at,
-                setting,
-            });
+            expiries.push(TimerWait { start, end: event.at, setting });
         }
     }
     expiries.dedup();
-    let (heartbeats, timeouts): (Vec<_>, Vec<_>) = expiries
-        .into_iter()
-        .partition(|expiry| expiry.setting.ends_with("heartbeat.interval.ms"));
+    let (heartbeats, timeouts): (Vec<_>, Vec<_>) =
+        expiries.into_iter().partition(|expiry| expiry.setting.ends_with("heartbeat.interval.ms"));
     // A timeout in the gap of a new partition is not its cause if a refresh follows.
     let last = |expiries: &[TimerWait], gap: &Interval| {
         let ends = expiries.iter().take(WAITS_MAX).map(|expiry| expiry.end);
@@ -128,9 +109,7 @@ fn first_gaps(ownership: &Ownership) -> Vec<Interval> {
 }
 
 fn is_explained(gap: &Interval, waits: &[TimerWait]) -> bool {
-    waits
-        .iter()
-        .any(|wait| gap.start < wait.end && wait.end <= gap.end)
+    waits.iter().any(|wait| gap.start < wait.end && wait.end <= gap.end)
 }
 
 /// The gaps that begin with a consumer's first heartbeat to a different coordinator.
@@ -141,14 +120,9 @@ fn after_moves(events: &[Event], group: &str, gaps: &[Interval]) -> Vec<TimerWai
         }
         _ => None,
     });
-    let moves = found
-        .clone()
-        .zip(found.skip(1))
-        .filter(|(old, new)| old.1 != new.1);
+    let moves = found.clone().zip(found.skip(1)).filter(|(old, new)| old.1 != new.1);
     let wait = |(_, (at, _)): (_, (Millis, _))| {
-        let following = gaps
-            .iter()
-            .filter(|gap| (at..=at + REJOIN_MS_MAX).contains(&gap.start));
+        let following = gaps.iter().filter(|gap| (at..=at + REJOIN_MS_MAX).contains(&gap.start));
         Some(TimerWait {
             start: following.clone().map(|gap| gap.start).min()?,
             end: following.map(|gap| gap.end).max()?,
@@ -194,17 +168,10 @@ impl<'e> Protocols<'e> {
 
 fn ended_by(expiries: &[TimerWait], gaps: &[Interval]) -> Vec<TimerWait> {
     let mut waits = Vec::<TimerWait>::new();
-    for &TimerWait {
-        start: earliest,
-        end,
-        setting,
-    } in expiries.iter().take(WAITS_MAX)
-    {
+    for &TimerWait { start: earliest, end, setting } in expiries.iter().take(WAITS_MAX) {
         let open = gaps.iter().filter(|gap| gap.start < end && end <= gap.end);
-        let Some(start) = open
-            .map(|gap| gap.start.max(earliest))
-            .min()
-            .filter(|start| *start < end)
+        let Some(start) =
+            open.map(|gap| gap.start.max(earliest)).min().filter(|start| *start < end)
         else {
             continue;
         };
@@ -214,11 +181,7 @@ fn ended_by(expiries: &[TimerWait], gaps: &[Interval]) -> Vec<TimerWait> {
             }
             last => {
                 let start = last.map_or(start, |last| last.end.max(start));
-                waits.push(TimerWait {
-                    start,
-                    end,
-                    setting,
-                });
+                waits.push(TimerWait { start, end, setting });
             }
         }
     }
@@ -227,37 +190,17 @@ fn ended_by(expiries: &[TimerWait], gaps: &[Interval]) -> Vec<TimerWait> {
 
 const fn setting(event: &Event, is_classic: bool) -> Option<&'static str> {
     Some(match (&event.what, &event.because) {
-        (
-            EventKind::MemberRemoved { .. },
-            Cause::Timer {
-                timer: Timer::Session,
-            },
-        ) if is_classic => "session.timeout.ms",
-        (
-            EventKind::MemberRemoved { .. },
-            Cause::Timer {
-                timer: Timer::Session,
-            },
-        ) => "group.consumer.session.timeout.ms",
-        (
-            _,
-            Cause::Timer {
-                timer: Timer::MaxPollInterval | Timer::RebalanceTimeout,
-            },
-        ) => "max.poll.interval.ms",
-        (
-            _,
-            Cause::Timer {
-                timer: Timer::InitialDelay,
-            },
-        ) => "group.initial.rebalance.delay.ms",
-        (
-            EventKind::ClientCalled {
-                api: ApiKey::Heartbeat,
-                ..
-            },
-            _,
-        ) => "heartbeat.interval.ms",
+        (EventKind::MemberRemoved { .. }, Cause::Timer { timer: Timer::Session }) if is_classic => {
+            "session.timeout.ms"
+        }
+        (EventKind::MemberRemoved { .. }, Cause::Timer { timer: Timer::Session }) => {
+            "group.consumer.session.timeout.ms"
+        }
+        (_, Cause::Timer { timer: Timer::MaxPollInterval | Timer::RebalanceTimeout }) => {
+            "max.poll.interval.ms"
+        }
+        (_, Cause::Timer { timer: Timer::InitialDelay }) => "group.initial.rebalance.delay.ms",
+        (EventKind::ClientCalled { api: ApiKey::Heartbeat, .. }, _) => "heartbeat.interval.ms",
         (EventKind::ClientAssigned { .. }, _) if !is_classic => {
             "group.consumer.heartbeat.interval.ms"
         }

@@ -42,12 +42,7 @@ impl PlanStep {
     pub fn delay(&self) -> Option<Message> {
         let mut kinds = self.bill.failovers.keys();
         kinds
-            .any(|kind| {
-                matches!(
-                    kind,
-                    Failover::ControllerShutDown | Failover::ControllerKilled
-                )
-            })
+            .any(|kind| matches!(kind, Failover::ControllerShutDown | Failover::ControllerKilled))
             .then(|| keys::PLAN_STEP_CONTROLLER.into())
     }
 }
@@ -74,9 +69,8 @@ impl Plan {
                 && let Some(step) = rule_steps.next()
             {
                 let [rule, variant] = label(rule, variant);
-                step.action = Message::new(keys::PLAN_RULE)
-                    .with("rule", rule)
-                    .with("variant", variant);
+                step.action =
+                    Message::new(keys::PLAN_RULE).with("rule", rule).with("variant", variant);
             }
         }
     }

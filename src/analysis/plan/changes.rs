@@ -101,10 +101,9 @@ fn resolve_brokers(mut change: Change, brokers: &BTreeSet<String>) -> Result<Cha
         }
     };
     match &mut change {
-        Change::Restart {
-            restart: BrokerSelection::These(names),
-            ..
-        } => names.iter_mut().for_each(resolve),
+        Change::Restart { restart: BrokerSelection::These(names), .. } => {
+            names.iter_mut().for_each(resolve)
+        }
         Change::Down { down: name }
         | Change::Drain { drain: name }
         | Change::Remove { remove: name } => resolve(name),
@@ -123,26 +122,12 @@ enum Operation {
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
 enum ChangeArgument {
-    Restart {
-        restart: BrokerList,
-        how: Option<Shutdown>,
-        batch: Option<Count>,
-    },
-    Down {
-        down: String,
-    },
-    Drain {
-        drain: String,
-    },
-    Add {
-        add: String,
-    },
-    Remove {
-        remove: String,
-    },
-    Scale {
-        scale: Count,
-    },
+    Restart { restart: BrokerList, how: Option<Shutdown>, batch: Option<Count> },
+    Down { down: String },
+    Drain { drain: String },
+    Add { add: String },
+    Remove { remove: String },
+    Scale { scale: Count },
 }
 
 #[derive(Deserialize)]
@@ -164,11 +149,7 @@ fn operation(node: Node<'_>) -> Option<Operation> {
     if variant == "rule" {
         return rule_change(node).map(Operation::Change);
     }
-    let envelope = Envelope {
-        variant,
-        before: &[],
-        after: &[],
-    };
+    let envelope = Envelope { variant, before: &[], after: &[] };
     Some(Operation::Change(match node.parse_in(&envelope)? {
         ChangeArgument::Scale { scale } => return Some(Operation::Scale(scale.0)),
         ChangeArgument::Down { down } => Change::Down { down },
@@ -179,11 +160,7 @@ fn operation(node: Node<'_>) -> Option<Operation> {
             return None;
         }
         ChangeArgument::Add { add } => Change::Add { add },
-        ChangeArgument::Restart {
-            restart,
-            how,
-            batch,
-        } => Change::Restart {
+        ChangeArgument::Restart { restart, how, batch } => Change::Restart {
             restart: match restart.0 {
                 Selection::Keyword(_) => BrokerSelection::All(AllKeyword::All),
                 Selection::Ids(ids) => BrokerSelection::These(ids),
@@ -202,9 +179,7 @@ fn operation(node: Node<'_>) -> Option<Operation> {
 /// Not derived, because the valid variants depend on the rule.
 fn rule_change(node: Node<'_>) -> Option<Change> {
     node.deny_unknown_fields(&["rule", "variant"]);
-    let rule = node
-        .get("rule")?
-        .one_of(&Vec::from_iter(all_rules().map(|rule| rule.id)))?;
+    let rule = node.get("rule")?.one_of(&Vec::from_iter(all_rules().map(|rule| rule.id)))?;
     let Some(variant) = node.get("variant") else {
         node.mismatch(Mismatch::MissingField("variant"));
         return None;
@@ -230,15 +205,11 @@ fn scaled(brokers: &BTreeSet<String>, count: u32) -> Result<Vec<Change>, Argumen
     }
     let missing = (0..count).filter(|number| !numbered.contains_key(number));
     let surplus = numbered.iter().filter(|(number, _)| **number >= count);
-    let mut changes: Vec<Change> = surplus
-        .map(|(_, id)| Change::Remove {
-            remove: (*id).clone(),
-        })
-        .collect();
+    let mut changes: Vec<Change> =
+        surplus.map(|(_, id)| Change::Remove { remove: (*id).clone() }).collect();
     changes.reverse();
-    changes.extend(missing.map(|number| Change::Add {
-        add: [stem, &number.to_string()].join("-"),
-    }));
+    changes
+        .extend(missing.map(|number| Change::Add { add: [stem, &number.to_string()].join("-") }));
     Ok(changes)
 }
 
@@ -258,10 +229,7 @@ mod tests {
             last_seen: String::new(),
             extra: Vec::new(),
         };
-        let assignment = Assignment {
-            brokers: vec![row],
-            ..Assignment::default()
-        };
+        let assignment = Assignment { brokers: vec![row], ..Assignment::default() };
         let outcome = |text: &str| parse_changes(text, &assignment).unwrap_err().to_string();
         assert_eq!(
             [
@@ -274,9 +242,7 @@ mod tests {
                 outcome(r#"{"scale":65}"#),
                 outcome("{}"),
                 outcome(r#"{"constructor":1}"#),
-                parse_changes(r#"{"down":"a"}"#, &Assignment::default())
-                    .unwrap_err()
-                    .to_string(),
+                parse_changes(r#"{"down":"a"}"#, &Assignment::default()).unwrap_err().to_string(),
             ],
             [
                 "Expected a string, found 7. ($[1].down, 1:23)",
@@ -302,10 +268,7 @@ mod tests {
                 last_seen: String::new(),
                 extra: Vec::new(),
             });
-            Assignment {
-                brokers: rows.collect(),
-                ..Assignment::default()
-            }
+            Assignment { brokers: rows.collect(), ..Assignment::default() }
         };
         let outcome = |ids: &[&str], text: &str| match parse_changes(text, &named(ids)) {
             Ok(changes) => {
@@ -349,10 +312,7 @@ mod tests {
             (r#"[{"scale":5},{"down":"kaas-5"}]"#, Some(2)),
             (r#"[{"restart":"all"},{"scale":0}]"#, Some(2)),
             (r#"[{"down":"kaas-9"},{"scale":0}]"#, Some(1)),
-            (
-                r#"[[{"add":"kaas-3"},{"add":"kaas-4"}],{"add":"kaas-4"}]"#,
-                Some(2),
-            ),
+            (r#"[[{"add":"kaas-3"},{"add":"kaas-4"}],{"add":"kaas-4"}]"#, Some(2)),
         ];
         for (text, expected) in cases {
             let steps = json::parse(text).unwrap();

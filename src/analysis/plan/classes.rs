@@ -58,10 +58,8 @@ impl PlanStart {
     pub fn active_groups(&self) -> Vec<String> {
         let pins = self.assignment.consumer_groups.iter();
         let pinned = BTreeSet::from_iter(pins.map(|pin| &*pin.group_id));
-        let active = self
-            .groups
-            .iter()
-            .filter(|(id, facts)| facts.seems_active(pinned.contains(&***id)));
+        let active =
+            self.groups.iter().filter(|(id, facts)| facts.seems_active(pinned.contains(&***id)));
         active.map(|(id, _)| id.to_string()).collect()
     }
 }
@@ -107,23 +105,14 @@ impl<'g> Groups<'g> {
 
         let mut numbers = BTreeMap::from([(Vec::<&str>::new(), UNPINNED)]);
         let mut known = start.groups.iter().peekable();
-        let all = ids
-            .chunk_by(|left, right| left.0 == right.0)
-            .filter_map(|occurrences| {
-                let (id, _) = *occurrences.first()?;
-                let facts = known
-                    .next_if(|(other, _)| *other == id)
-                    .map(|(_, facts)| *facts);
-                let brokers = occurrences.iter().filter_map(|(_, broker)| *broker);
-                let next = numbers.len();
-                let pinned_to = *numbers.entry(brokers.collect()).or_insert(next);
-                Some(Group::new(
-                    id,
-                    facts.unwrap_or_default(),
-                    pinned_to,
-                    options,
-                ))
-            });
+        let all = ids.chunk_by(|left, right| left.0 == right.0).filter_map(|occurrences| {
+            let (id, _) = *occurrences.first()?;
+            let facts = known.next_if(|(other, _)| *other == id).map(|(_, facts)| *facts);
+            let brokers = occurrences.iter().filter_map(|(_, broker)| *broker);
+            let next = numbers.len();
+            let pinned_to = *numbers.entry(brokers.collect()).or_insert(next);
+            Some(Group::new(id, facts.unwrap_or_default(), pinned_to, options))
+        });
         let all: Vec<_> = all.collect();
         let active = all.iter().filter(|group| group.has_members);
         let assumption = Message::new(match options.active {
@@ -132,11 +121,7 @@ impl<'g> Groups<'g> {
             Active::All => keys::PLAN_ACTIVE_ALL,
             Active::These(_) => keys::PLAN_ACTIVE_THESE,
         });
-        Self {
-            start,
-            assumption: assumption.with("count", u32_of(active.count())),
-            all,
-        }
+        Self { start, assumption: assumption.with("count", u32_of(active.count())), all }
     }
 
     /// The number of groups that are assumed to have no members, although they may have some.
@@ -187,10 +172,7 @@ pub(super) fn reduced_assignment(given: &Assignment, entries: Vec<GroupEntry>) -
 
 impl<'g> GroupClasses<'g> {
     pub(super) fn for_changes(groups: &'g Groups<'g>, changes: &[Change], design: Rules) -> Self {
-        Self::of(
-            groups,
-            hash_period(&groups.start.assignment, changes, design),
-        )
+        Self::of(groups, hash_period(&groups.start.assignment, changes, design))
     }
 
     pub(super) fn of(groups: &'g Groups<'g>, period: Option<u64>) -> Self {
@@ -222,13 +204,9 @@ impl<'g> GroupClasses<'g> {
         };
         let class_of: Vec<usize> = (0..).zip(&groups.all).map(class).collect();
         let given = &groups.start.assignment;
-        let representatives = members
-            .iter()
-            .map(|(group, size)| (group.id.clone(), *size));
+        let representatives = members.iter().map(|(group, size)| (group.id.clone(), *size));
         let active = members.iter().filter(|(group, _)| group.has_members);
-        let empty = members
-            .iter()
-            .filter(|(group, _)| group.is_resident && !group.has_members);
+        let empty = members.iter().filter(|(group, _)| group.is_resident && !group.has_members);
         let representatives: BTreeMap<Arc<str>, GroupCount> = representatives.collect();
         let entries = given.consumer_groups.iter();
         let entries = entries.filter(|entry| representatives.contains_key(&entry.group_id));
@@ -249,9 +227,7 @@ impl<'g> GroupClasses<'g> {
 
     /// The total number of groups in the classes of these representatives.
     pub(super) fn group_count<'i>(&self, groups: impl IntoIterator<Item = &'i Arc<str>>) -> u32 {
-        let counts = groups
-            .into_iter()
-            .filter_map(|group| self.representatives.get(group));
+        let counts = groups.into_iter().filter_map(|group| self.representatives.get(group));
         counts.map(|size| size.groups).sum()
     }
 
@@ -276,10 +252,7 @@ impl<'g> GroupClasses<'g> {
         let all = self.groups.all.iter().zip(&self.class_of);
         let all = all.filter_map(|(group, class)| {
             let handover = (*handovers.get(*class)?)?;
-            Some(Move {
-                group_id: group.id.clone(),
-                handover: handover.clone(),
-            })
+            Some(Move { group_id: group.id.clone(), handover: handover.clone() })
         });
         all.collect()
     }
@@ -295,11 +268,7 @@ pub(super) fn hash_period(given: &Assignment, changes: &[Change], design: Rules)
     let (mut added, mut gone, mut down, mut away) = (0, 0, 0, 0);
     for change in changes {
         match change {
-            Change::Restart {
-                batch,
-                how: ShutdownMode::Replace,
-                ..
-            } => gone += batch_size(*batch),
+            Change::Restart { batch, how: ShutdownMode::Replace, .. } => gone += batch_size(*batch),
             Change::Restart { batch, .. } => away = away.max(batch_size(*batch)),
             Change::Down { .. } | Change::Drain { .. } => down += 1,
             Change::Remove { .. } => gone += 1,

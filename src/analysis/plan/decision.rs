@@ -41,15 +41,11 @@ pub struct Verdict {
 localize_fields!(Verdict: decision_text);
 
 pub(super) fn has_restart(changes: &[Change]) -> bool {
-    changes
-        .iter()
-        .any(|change| matches!(change, Change::Restart { .. }))
+    changes.iter().any(|change| matches!(change, Change::Restart { .. }))
 }
 
 pub(super) fn has_only_restarts(changes: &[Change]) -> bool {
-    changes
-        .iter()
-        .all(|change| matches!(change, Change::Restart { .. }))
+    changes.iter().all(|change| matches!(change, Change::Restart { .. }))
 }
 
 /// The first step that leaves the most groups unserved.
@@ -75,26 +71,17 @@ impl Outage {
                 .with("groups", plan.groups)
                 .with("action", action.clone())
         };
-        let described = (
-            about(keys::PLAN_ANSWER_OUTAGE),
-            causes.iter().cloned().fold(about(reason), then),
-        );
-        Problem::of(
-            registry::COMMITS_FAIL,
-            Standing::Foreseen,
-            about(keys::PLAN_HARM_OUTAGE),
-        )
-        .concluding(described)
-        .about([])
+        let described =
+            (about(keys::PLAN_ANSWER_OUTAGE), causes.iter().cloned().fold(about(reason), then));
+        Problem::of(registry::COMMITS_FAIL, Standing::Foreseen, about(keys::PLAN_HARM_OUTAGE))
+            .concluding(described)
+            .about([])
     }
 }
 
 /// The number of brokers that are down or draining before or after the steps.
 pub fn brokers_out_of_service(plan: &Plan) -> u32 {
-    let loads = plan
-        .load
-        .iter()
-        .chain(plan.steps.last().into_iter().flat_map(|last| &last.load));
+    let loads = plan.load.iter().chain(plan.steps.last().into_iter().flat_map(|last| &last.load));
     let down = loads.filter(|load| load.is_listed && !load.is_alive);
     u32_of(BTreeSet::from_iter(down.map(|load| &load.broker)).len())
 }

@@ -30,11 +30,8 @@ pub struct Exposure {
 
 impl Exposure {
     /// A snapshot shows neither how consumers get their partitions nor what brokers have cached.
-    pub const OF_SNAPSHOT: Self = Self {
-        committer: Committer::Assigned,
-        caches: Caches::Unknown,
-        has_two_writers: false,
-    };
+    pub const OF_SNAPSHOT: Self =
+        Self { committer: Committer::Assigned, caches: Caches::Unknown, has_two_writers: false };
 
     /// The moved groups that can lose offsets. None of them has joined its new coordinator yet.
     /// `writers` has the brokers that were running, and were not killed.
@@ -74,10 +71,7 @@ pub(super) fn with_dropped_transactions<'s>(
             view.map(|view| (view.transaction_owner(id).broker, view.coordinator(group)))
         });
         let coordinator = old.and_then(|(_, coordinator)| coordinator);
-        old != new
-            || stopped
-                .iter()
-                .any(|id| coordinator.is_some_and(|own| own == &**id))
+        old != new || stopped.iter().any(|id| coordinator.is_some_and(|own| own == &**id))
     });
     moved.map(|(_, group)| group.as_str().into())
 }
@@ -93,11 +87,7 @@ pub(super) async fn if_pods_are_replaced<P: Progress>(
 ) -> Result<Option<(Vec<Arc<str>>, u32)>, P::Error> {
     let mut replaced = changes.to_vec();
     for change in &mut replaced {
-        if let Change::Restart {
-            how: how @ ShutdownMode::Crash,
-            ..
-        } = change
-        {
+        if let Change::Restart { how: how @ ShutdownMode::Crash, .. } = change {
             *how = ShutdownMode::Replace;
         }
     }
@@ -106,10 +96,7 @@ pub(super) async fn if_pods_are_replaced<P: Progress>(
     }
     let classes = GroupClasses::for_changes(groups, &replaced, design);
     let played = play(&classes, &replaced, design, Some(exposure), progress).await?;
-    Ok(Some((
-        Vec::from_iter(played.exposed(&classes)),
-        played.plan.moves,
-    )))
+    Ok(Some((Vec::from_iter(played.exposed(&classes)), played.plan.moves)))
 }
 
 /// The groups that can lose offsets if these brokers' pods are replaced in turn, and leave the broker list meanwhile.
@@ -130,9 +117,7 @@ pub fn exposed_by_restart(
     let options = PlanOptions::default();
     let groups = Groups::of(start, &options);
     let replaced = if_pods_are_replaced(&groups, &changes, design, exposure, &Uninterrupted);
-    Ok(complete(replaced)?
-        .map(|(groups, _)| groups)
-        .unwrap_or_default())
+    Ok(complete(replaced)?.map(|(groups, _)| groups).unwrap_or_default())
 }
 
 /// The groups whose consumers a plan for these changes says to stop.
@@ -164,19 +149,10 @@ pub fn steps_with_risk(
     let options = PlanOptions::default();
     let groups = Groups::of(start, &options);
     let classes = GroupClasses::for_changes(&groups, changes, design);
-    let played = complete(play(
-        &classes,
-        changes,
-        design,
-        Some(exposure),
-        &Uninterrupted,
-    ))?;
+    let played = complete(play(&classes, changes, design, Some(exposure), &Uninterrupted))?;
     let steps = played.plan.steps.into_iter().zip(played.at_risk);
     let steps = steps.map(|(step, at_risk)| StepRisk {
-        step: PlanStep {
-            moved: classes.expand_moves(&step.moved),
-            ..step
-        },
+        step: PlanStep { moved: classes.expand_moves(&step.moved), ..step },
         at_risk: classes.expand(&at_risk),
     });
     Ok(steps.collect())

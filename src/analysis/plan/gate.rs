@@ -126,12 +126,7 @@ impl Check {
     pub fn new(limit: Limit, plan: &Plan, missing: Vec<Lack>) -> Self {
         let value = limit.metric.of(plan);
         let status = coverage(plan, &missing).conclude(value > limit.limit);
-        Self {
-            limit,
-            value,
-            status,
-            missing,
-        }
+        Self { limit, value, status, missing }
     }
 
     /// The result as scripts get it.

@@ -105,17 +105,12 @@ impl Impact {
     pub fn figures(&self, moves: u64, unserved: u32, costs: &Costs) -> [Amount; 5] {
         let exact = [moves, self.rebalances.into(), unserved.into()].map(Amount::Exact);
         let [moves, rebalances, groups] = exact;
-        [
-            moves,
-            rebalances,
-            groups,
-            self.errors(unserved),
-            self.unconsumed(unserved),
-        ]
-        .map(|amount| match amount {
-            Amount::Exact(counted) => Amount::new(counted, costs.is_exact(Metric::Moves)),
-            partial => partial,
-        })
+        [moves, rebalances, groups, self.errors(unserved), self.unconsumed(unserved)].map(
+            |amount| match amount {
+                Amount::Exact(counted) => Amount::new(counted, costs.is_exact(Metric::Moves)),
+                partial => partial,
+            },
+        )
     }
 
     /// Says that a killed controller delays every move, if the plan kills one.
@@ -142,18 +137,14 @@ impl Impact {
                 *errors.entry(error).or_default() += count * u64::from(size.groups);
             }
             unconsumed_ms += estimate.unconsumed_ms * size.partitions;
-            self.recovery_seconds = self
-                .recovery_seconds
-                .max(duration::seconds_left(estimate.recovery_ms));
+            self.recovery_seconds =
+                self.recovery_seconds.max(duration::seconds_left(estimate.recovery_ms));
         }
         self.unowned_seconds = duration::seconds_left(unconsumed_ms);
-        self.refusals = errors
-            .into_iter()
-            .map(|(error, count)| ErrorCount { error, count })
-            .collect();
+        self.refusals =
+            errors.into_iter().map(|(error, count)| ErrorCount { error, count }).collect();
         // This error comes last.
-        self.refusals
-            .sort_by_key(|errors| errors.error == "NOT_COORDINATOR");
+        self.refusals.sort_by_key(|errors| errors.error == "NOT_COORDINATOR");
     }
 }
 

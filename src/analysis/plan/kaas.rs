@@ -28,16 +28,10 @@ pub(super) async fn predict<P: Progress>(
     progress: &P,
 ) -> Result<(Plan, Facts), P::Error> {
     let start = groups.start;
-    let design = Rules {
-        version: start.version.simulated(),
-        ..options.rules
-    };
+    let design = Rules { version: start.version.simulated(), ..options.rules };
     let proposal = Proposal::of(design, changes);
     // A proposal is tried as in the comparison of designs.
-    let exposure = Exposure {
-        has_two_writers: proposal.is_none(),
-        ..Exposure::OF_SNAPSHOT
-    };
+    let exposure = Exposure { has_two_writers: proposal.is_none(), ..Exposure::OF_SNAPSHOT };
     let classes = GroupClasses::for_changes(groups, changes, design);
     let played = play(&classes, changes, design, Some(exposure), progress).await?;
     let mut exposed = played.exposed(&classes);
@@ -60,12 +54,8 @@ pub(super) async fn predict<P: Progress>(
         .with("state", if is_every_move { "all" } else { "some" });
     let dropped = drops_transactions.then(|| keys::PLAN_REASON_TRANSACTIONS.into());
     exposed.retain(|id| !start.accepted.contains(id));
-    let may_commit = |id: &&Arc<str>| {
-        start
-            .committing
-            .as_ref()
-            .is_none_or(|ids| ids.contains(&***id))
-    };
+    let may_commit =
+        |id: &&Arc<str>| start.committing.as_ref().is_none_or(|ids| ids.contains(&***id));
     let mut notes = Vec::from_iter(ends_elsewhere(&plan));
     notes.extend(
         (moves != plan.moves).then(|| Message::new(keys::PLAN_NOTE_REPLACED).with("moves", moves)),
@@ -82,12 +72,8 @@ pub(super) async fn predict<P: Progress>(
         impact::estimate(cautious.insert(plan), &options.consumers, progress).await?;
     }
 
-    let mut gaps = Vec::from_iter(
-        start
-            .gaps
-            .first()
-            .map(|gap| missing_files(&gap.clone().redacted())),
-    );
+    let mut gaps =
+        Vec::from_iter(start.gaps.first().map(|gap| missing_files(&gap.clone().redacted())));
     gaps.extend(missing_groups(start, &options.active));
     let limits = options.limits.iter().map(|&limit| {
         let metric = limit.metric;
@@ -106,14 +92,7 @@ pub(super) async fn predict<P: Progress>(
 
     notes.splice(..0, Lack::unmeasured(&plan).map(|lack| lack.text));
     let is_kill = |change: &Change| {
-        matches!(
-            change,
-            Change::Down { .. }
-                | Change::Restart {
-                    how: ShutdownMode::Kill,
-                    ..
-                }
-        )
+        matches!(change, Change::Down { .. } | Change::Restart { how: ShutdownMode::Kill, .. })
     };
     let has_restart = has_restart(changes);
     let facts = Facts {
@@ -125,11 +104,7 @@ pub(super) async fn predict<P: Progress>(
         has_controller: false,
         stopped_controllers: Vec::new(),
         exposed: exposed.iter().map(|id| id.to_string()).collect(),
-        committing: exposed
-            .iter()
-            .filter(may_commit)
-            .map(ToString::to_string)
-            .collect(),
+        committing: exposed.iter().filter(may_commit).map(ToString::to_string).collect(),
         risk: Some(dropped.into_iter().fold(risk, then)),
         step_kinds,
         without_moves: about_moves(
@@ -142,14 +117,7 @@ pub(super) async fn predict<P: Progress>(
         ),
         has_kill: changes.iter().any(is_kill),
         gaps,
-        caveats: Vec::from_iter(
-            start
-                .unheard
-                .clone()
-                .map(Lack::new)
-                .into_iter()
-                .chain(activity),
-        ),
+        caveats: Vec::from_iter(start.unheard.clone().map(Lack::new).into_iter().chain(activity)),
         notes,
         limits,
     };
@@ -159,10 +127,9 @@ pub(super) async fn predict<P: Progress>(
 fn missing_files(gap: &Gap) -> Lack {
     match gap {
         Gap::AssignmentOnly => Lack::new(keys::PLAN_MISSING_VOLUME),
-        gap if gap.is_damage() => Lack {
-            text: keys::PLAN_NOTE_FILES.into(),
-            with_flags: keys::PLAN_MISSING_FILES.into(),
-        },
+        gap if gap.is_damage() => {
+            Lack { text: keys::PLAN_NOTE_FILES.into(), with_flags: keys::PLAN_MISSING_FILES.into() }
+        }
         gap => Lack::new(gap.message()),
     }
 }
@@ -170,23 +137,12 @@ fn missing_files(gap: &Gap) -> Lack {
 fn assumptions(plan: &Plan, changes: &[Change], consumers: Consumers) -> Vec<Message> {
     let keys = changes.iter().filter_map(|change| {
         Some(match change {
-            Change::Restart {
-                how: ShutdownMode::Crash,
-                ..
-            } => keys::PLAN_ASSUME_SIGTERM,
-            Change::Restart {
-                how: ShutdownMode::Replace,
-                ..
-            } => keys::PLAN_ASSUME_REPLACED,
-            Change::Restart {
-                how: ShutdownMode::Kill,
-                ..
-            } => keys::PLAN_ASSUME_SIGKILL,
-            Change::Restart {
-                how: ShutdownMode::Drain,
-                ..
+            Change::Restart { how: ShutdownMode::Crash, .. } => keys::PLAN_ASSUME_SIGTERM,
+            Change::Restart { how: ShutdownMode::Replace, .. } => keys::PLAN_ASSUME_REPLACED,
+            Change::Restart { how: ShutdownMode::Kill, .. } => keys::PLAN_ASSUME_SIGKILL,
+            Change::Restart { how: ShutdownMode::Drain, .. } | Change::Drain { .. } => {
+                keys::PLAN_ASSUME_DRAIN
             }
-            | Change::Drain { .. } => keys::PLAN_ASSUME_DRAIN,
             Change::Down { .. } => keys::PLAN_ASSUME_DOWN,
             Change::Remove { .. } => keys::PLAN_ASSUME_REMOVED,
             Change::Add { .. } | Change::Rule { .. } => return None,
@@ -224,9 +180,7 @@ fn missing_groups(start: &PlanStart, active: &Active) -> Option<Lack> {
         return None;
     };
     let entries = start.assignment.consumer_groups.iter();
-    let mut known = entries
-        .map(|entry| &entry.group_id)
-        .chain(start.groups.keys());
+    let mut known = entries.map(|entry| &entry.group_id).chain(start.groups.keys());
     (!listed.is_empty() && !known.any(|id| listed.contains(id)))
         .then(|| Lack::new(keys::GATE_NO_LISTED_GROUP))
 }

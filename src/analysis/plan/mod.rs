@@ -325,10 +325,7 @@ impl Plan {
         }
         let mut fullest: Option<(Arc<str>, u32)> = None;
         for load in self.steps.iter().flat_map(|step| &step.load) {
-            if fullest
-                .as_ref()
-                .is_none_or(|(_, most)| load.groups() > *most)
-            {
+            if fullest.as_ref().is_none_or(|(_, most)| load.groups() > *most) {
                 fullest = Some((load.broker.clone(), load.groups()));
             }
         }
@@ -338,10 +335,7 @@ impl Plan {
             moves: self.moves,
             max_group_moves: times.values().copied().max().unwrap_or_default(),
             fullest,
-            end: (
-                end.clone().max().unwrap_or_default(),
-                end.min().unwrap_or_default(),
-            ),
+            end: (end.clone().max().unwrap_or_default(), end.min().unwrap_or_default()),
         }
     }
 }
@@ -369,10 +363,6 @@ pub async fn plan_with_progress<P: Progress>(
     options: &PlanOptions,
     progress: &P,
 ) -> Result<Forecast, P::Error> {
-    let inputs = PlanInputs {
-        start,
-        changes,
-        options,
-    };
+    let inputs = PlanInputs { start, changes, options };
     Ok(inputs.answered(progress).await?.0)
 }

@@ -48,15 +48,7 @@ pub(super) async fn search_orders<P: Progress>(
     design: Rules,
     progress: &P,
 ) -> Result<Option<Order>, P::Error> {
-    let Some((
-        Change::Restart {
-            restart,
-            how,
-            batch,
-        },
-        later,
-    )) = changes.split_first()
-    else {
+    let Some((Change::Restart { restart, how, batch }, later)) = changes.split_first() else {
         return Ok(None);
     };
     let given = match restart {
@@ -69,11 +61,8 @@ pub(super) async fn search_orders<P: Progress>(
     let classes = GroupClasses::for_changes(groups, changes, design);
     let plan = simulate(&classes, changes, design, progress).await?;
     let exhaustive = given.len() <= PERMUTED_MAX;
-    let orders = if exhaustive {
-        permutations(&given)
-    } else {
-        heuristic_orders(&given, &plan.load)
-    };
+    let orders =
+        if exhaustive { permutations(&given) } else { heuristic_orders(&given, &plan.load) };
     if estimated_joins(classes.representatives.len(), &plan, orders.len()) > JOINS_MAX {
         return Ok(None);
     }
@@ -90,11 +79,7 @@ pub(super) async fn search_orders<P: Progress>(
             (best, moves) = (order, simulated.moves);
         }
     }
-    let key = if moves < plan.moves {
-        keys::PLAN_ORDER_BETTER
-    } else {
-        keys::PLAN_ORDER_BEST
-    };
+    let key = if moves < plan.moves { keys::PLAN_ORDER_BETTER } else { keys::PLAN_ORDER_BEST };
     Ok(Some(Order {
         text: Message::new(key)
             .with("order", best.join(", "))
@@ -135,10 +120,8 @@ fn permutations(ids: &[String]) -> Vec<Vec<String>> {
 
 /// The orders by slot and by load, descending and ascending.
 fn heuristic_orders(ids: &[String], load: &[Load]) -> Vec<Vec<String>> {
-    let groups: BTreeMap<&str, u32> = load
-        .iter()
-        .map(|load| (&*load.broker, load.groups()))
-        .collect();
+    let groups: BTreeMap<&str, u32> =
+        load.iter().map(|load| (&*load.broker, load.groups())).collect();
     let (mut by_slot, mut by_load) = (ids.to_vec(), ids.to_vec());
     by_slot.sort();
     by_load.sort_by(|left, right| groups.get(left.as_str()).cmp(&groups.get(right.as_str())));

@@ -102,12 +102,7 @@ pub(super) async fn play<P: Progress>(
         load,
         bill: run.joined,
     };
-    Ok(Played {
-        plan,
-        kinds,
-        at_risk: run.at_risk,
-        dropped: run.dropped,
-    })
+    Ok(Played { plan, kinds, at_risk: run.at_risk, dropped: run.dropped })
 }
 
 /// `stored` has the groups that get an offsets file.
@@ -116,14 +111,10 @@ fn start_cluster<'g>(
     stored: impl IntoIterator<Item = &'g Arc<str>>,
     design: Rules,
 ) -> Result<Cluster, ModelError> {
-    let paths = stored
-        .into_iter()
-        .filter_map(|group| design.version.offsets_path(group));
+    let paths = stored.into_iter().filter_map(|group| design.version.offsets_path(group));
     let files = paths.map(|path| (path, r#"{"offsets":{}}"#.to_owned()));
     let setup = Setup {
-        volume: files
-            .chain([(ASSIGNMENT.to_owned(), assignment.to_text())])
-            .collect(),
+        volume: files.chain([(ASSIGNMENT.to_owned(), assignment.to_text())]).collect(),
         rules: design,
         ..Setup::default()
     };
@@ -142,11 +133,8 @@ pub(super) struct DryRun {
 
 impl DryRun {
     pub(super) fn new(assignment: &Assignment) -> Result<Self, ModelError> {
-        let cluster = start_cluster(
-            &reduced_assignment(assignment, Vec::new()),
-            [],
-            Rules::default(),
-        )?;
+        let cluster =
+            start_cluster(&reduced_assignment(assignment, Vec::new()), [], Rules::default())?;
         Ok(Self { cluster, steps: 0 })
     }
 
@@ -183,16 +171,11 @@ impl PlanRun<'_> {
         step.apply(&mut self.cluster)?;
         let live = self.cluster.live();
         ended.retain(|id| !live.contains(id));
-        let views = [
-            before.as_deref(),
-            self.cluster.reference().map(|view| &**view),
-        ];
+        let views = [before.as_deref(), self.cluster.reference().map(|view| &**view)];
         let start = self.classes.groups.start;
         (self.dropped).extend(with_dropped_transactions(start, views, &ended));
         let moved = self.moved_since(before.as_deref());
-        let at_risk = self
-            .exposure
-            .map(|exposure| exposure.of(&self.cluster, &moved, &writers));
+        let at_risk = self.exposure.map(|exposure| exposure.of(&self.cluster, &moved, &writers));
         self.at_risk.extend(at_risk);
         let joined = self.join(&step.commands, stopped);
         let after = self.cluster.reference();
@@ -247,11 +230,7 @@ impl PlanRun<'_> {
                 counts.len() - 1
             });
             if let Some((_, [entries, hash])) = counts.get_mut(index) {
-                *if tier == Tier::Explicit {
-                    entries
-                } else {
-                    hash
-                } += count;
+                *if tier == Tier::Explicit { entries } else { hash } += count;
             }
         }
         for (broker, [entries, hash]) in counts {
@@ -290,12 +269,7 @@ impl PlanRun<'_> {
                 continue;
             }
             touch(&mut self.cluster, group);
-            let size = self
-                .classes
-                .representatives
-                .get(group)
-                .copied()
-                .unwrap_or_default();
+            let size = self.classes.representatives.get(group).copied().unwrap_or_default();
             let failover = match &previous {
                 Some(id) if kept_running(id) => Failover::Reassigned,
                 _ => stopped,
@@ -310,10 +284,7 @@ impl PlanRun<'_> {
 
 fn touch(cluster: &mut Cluster, group: &str) {
     // This fails only if the group has no running coordinator.
-    let _ = cluster.apply(&Command::Touch {
-        group: group.to_owned(),
-        broker: None,
-    });
+    let _ = cluster.apply(&Command::Touch { group: group.to_owned(), broker: None });
 }
 
 /// Binary search by broker id.
@@ -409,11 +380,7 @@ fn restart_steps(ids: &[String], how: ShutdownMode) -> [StepAction; 2] {
 /// Expands a change into steps.
 fn expand_change(cluster: &Cluster, change: &Change) -> Vec<StepAction> {
     match change {
-        Change::Restart {
-            restart,
-            how,
-            batch,
-        } => {
+        Change::Restart { restart, how, batch } => {
             let ids: Vec<String> = match restart {
                 // Brokers that are already down are not restarted.
                 BrokerSelection::All(_) => rollout_order(cluster.live().iter().map(|id| &**id)),
@@ -422,21 +389,17 @@ fn expand_change(cluster: &Cluster, change: &Change) -> Vec<StepAction> {
             let batches = ids.chunks(usize_of(batch.get()));
             batches.flat_map(|ids| restart_steps(ids, *how)).collect()
         }
-        Change::Down { down: id } => vec![StepAction::new(StepKind::Stop, id, |broker| {
-            Command::Kill { broker }
-        })],
-        Change::Drain { drain: id } => vec![StepAction::new(StepKind::Drain, id, |broker| {
-            Command::Drain { broker }
-        })],
+        Change::Down { down: id } => {
+            vec![StepAction::new(StepKind::Stop, id, |broker| Command::Kill { broker })]
+        }
+        Change::Drain { drain: id } => {
+            vec![StepAction::new(StepKind::Drain, id, |broker| Command::Drain { broker })]
+        }
         Change::Add { add: id } => {
-            vec![StepAction::new(StepKind::Add, id, |broker| Command::Add {
-                broker,
-            })]
+            vec![StepAction::new(StepKind::Add, id, |broker| Command::Add { broker })]
         }
         Change::Remove { remove: id } => {
-            vec![StepAction::new(StepKind::Remove, id, |broker| {
-                Command::Remove { broker }
-            })]
+            vec![StepAction::new(StepKind::Remove, id, |broker| Command::Remove { broker })]
         }
         Change::Rule { rule, variant } => vec![StepAction {
             kind: StepKind::Rule,

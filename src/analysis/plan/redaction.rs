@@ -11,12 +11,7 @@ impl Redaction {
     pub fn plan(&mut self, rollout: &mut Rollout) {
         let plan = &mut rollout.plan;
         let groups = plan.steps.iter().flat_map(|step| &step.moved);
-        self.add(
-            "group",
-            groups
-                .map(|moved| moved.group_id.to_string())
-                .collect::<Vec<_>>(),
-        );
+        self.add("group", groups.map(|moved| moved.group_id.to_string()).collect::<Vec<_>>());
         self.add(
             "broker",
             plan.steps
@@ -39,9 +34,7 @@ impl Redaction {
             .gates
             .iter_mut()
             .flat_map(|gate| gate.coverage.messages_mut().chain([&mut gate.text]));
-        gates
-            .chain(&mut rollout.verdict.decision_text)
-            .for_each(|text| self.message(text));
+        gates.chain(&mut rollout.verdict.decision_text).for_each(|text| self.message(text));
         if let Some(order) = &mut rollout.order {
             self.message(&mut order.text);
             for broker in &mut order.brokers {
@@ -66,11 +59,7 @@ impl Redaction {
                 problem.repair = Some(vec![Remedy::CheckPods.step()]);
             }
         }
-        facts
-            .exposed
-            .iter_mut()
-            .chain(&mut facts.committing)
-            .for_each(|id| self.replace(id));
+        facts.exposed.iter_mut().chain(&mut facts.committing).for_each(|id| self.replace(id));
         for lack in facts
             .limits
             .iter_mut()

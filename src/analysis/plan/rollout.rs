@@ -69,17 +69,9 @@ pub struct AnsweredRollout {
 
 impl AnsweredRollout {
     pub(super) fn new(rollout: Rollout, facts: &Facts, judged: Judged) -> Self {
-        let gates = facts
-            .limits
-            .iter()
-            .map(|check| check.gate(&rollout.plan))
-            .collect();
+        let gates = facts.limits.iter().map(|check| check.gate(&rollout.plan)).collect();
         Self {
-            rollout: Rollout {
-                verdict: judged.verdict,
-                gates,
-                ..rollout
-            },
+            rollout: Rollout { verdict: judged.verdict, gates, ..rollout },
             answer: judged.answer.accepting(&judged.culprits),
             draining: Vec::new(),
             unavailable: Vec::new(),
@@ -92,10 +84,7 @@ impl Rollout {
     /// A plan that has yet to be judged and compared.
     pub(super) fn of(plan: Plan, consumers: &Consumers) -> Self {
         Self {
-            verdict: Verdict {
-                decision: None,
-                decision_text: None,
-            },
+            verdict: Verdict { decision: None, decision_text: None },
             gates: Vec::new(),
             plan,
             consumers: consumers_assumption(consumers),
@@ -136,10 +125,7 @@ impl VariantOutcome {
                 .with("served", if unserved > baseline { "some" } else { "all" }),
             None => Message::new(keys::PLAN_WRONG_UNKNOWN),
         };
-        self.text = text
-            .with("instead", plan.moves)
-            .with("rule", rule)
-            .with("variant", variant);
+        self.text = text.with("instead", plan.moves).with("rule", rule).with("variant", variant);
     }
 }
 
@@ -152,12 +138,7 @@ pub fn rollout(
     changes: &[Change],
     options: &PlanOptions,
 ) -> Result<Rollout, ModelError> {
-    complete(rollout_with_progress(
-        start,
-        changes,
-        options,
-        &Uninterrupted,
-    ))
+    complete(rollout_with_progress(start, changes, options, &Uninterrupted))
 }
 
 /// Like [`rollout()`], from the state of a volume.
@@ -202,22 +183,12 @@ pub fn answered_rollout(
         draining.iter_mut().for_each(|id| redaction.replace(id));
         redaction.plan_inputs(&mut start, &mut facts);
     }
-    let mut judged = PlanInputs {
-        start: &start,
-        changes,
-        options,
-    }
-    .judge(&rollout.plan, &facts);
-    let held = extras
-        .rollout
-        .as_ref()
-        .and_then(|set| counted(keys::WORSE_ROLLOUT_HELD, set.held_pods()));
+    let mut judged = PlanInputs { start: &start, changes, options }.judge(&rollout.plan, &facts);
+    let held =
+        extras.rollout.as_ref().and_then(|set| counted(keys::WORSE_ROLLOUT_HELD, set.held_pods()));
     judged.answer.limits.extend(held);
     judged.culprits.retain(|_| !is_redacted);
-    Ok(AnsweredRollout {
-        draining,
-        ..AnsweredRollout::new(rollout, &facts, judged)
-    })
+    Ok(AnsweredRollout { draining, ..AnsweredRollout::new(rollout, &facts, judged) })
 }
 
 /// Like [`rollout()`], and can be suspended or cancelled at each step.
@@ -231,12 +202,7 @@ pub async fn rollout_with_progress<P: Progress>(
     progress: &P,
 ) -> Result<Rollout, P::Error> {
     let (rollout, facts) = compare(start, changes, options, progress).await?;
-    let judged = PlanInputs {
-        start,
-        changes,
-        options,
-    }
-    .judge(&rollout.plan, &facts);
+    let judged = PlanInputs { start, changes, options }.judge(&rollout.plan, &facts);
     Ok(AnsweredRollout::new(rollout, &facts, judged).rollout)
 }
 
@@ -268,15 +234,13 @@ async fn compare_variants<P: Progress>(
     plan: &Plan,
     progress: &P,
 ) -> Result<Vec<VariantOutcome>, P::Error> {
-    let variants = (0..)
-        .zip(faulty_variants())
-        .map(|(index, (rule, variant))| {
-            let mut design = design;
-            // Cannot fail: the variant comes from the rule table.
-            let _ = design.set(rule, variant);
-            let period = hash_period(&groups.start.assignment, changes, design);
-            (period, (index, rule, variant, design))
-        });
+    let variants = (0..).zip(faulty_variants()).map(|(index, (rule, variant))| {
+        let mut design = design;
+        // Cannot fail: the variant comes from the rule table.
+        let _ = design.set(rule, variant);
+        let period = hash_period(&groups.start.assignment, changes, design);
+        (period, (index, rule, variant, design))
+    });
     let mut all = Vec::new();
     for (period, variants) in grouped(variants) {
         // Without a period each group is its own class, so check the limit before classifying.
@@ -307,9 +271,7 @@ async fn compare_variants<P: Progress>(
 /// An upper bound on the joins needed to simulate a plan `times` times.
 pub(super) fn estimated_joins(classes: usize, plan: &Plan, times: usize) -> u64 {
     let steps = u64_of(plan.steps.len());
-    u64_of(classes)
-        .saturating_mul(steps)
-        .saturating_mul(u64_of(times))
+    u64_of(classes).saturating_mul(steps).saturating_mul(u64_of(times))
 }
 
 /// Limit on classes × steps simulated for one rule variant, or for all restart orders together.

@@ -33,21 +33,9 @@ pub fn consumers_from_json(json: &Json) -> Result<Consumers, ArgumentError> {
     let mut consumers = Consumers::default();
     let fields = [
         ("count", 1..=1_000, &mut consumers.count),
-        (
-            "heartbeatIntervalMs",
-            100..=1_800_000,
-            &mut consumers.heartbeat_interval_ms,
-        ),
-        (
-            "sessionTimeoutMs",
-            6_000..=1_800_000,
-            &mut consumers.session_timeout_ms,
-        ),
-        (
-            "maxPollIntervalMs",
-            1_000..=i32::MAX.unsigned_abs(),
-            &mut consumers.max_poll_interval_ms,
-        ),
+        ("heartbeatIntervalMs", 100..=1_800_000, &mut consumers.heartbeat_interval_ms),
+        ("sessionTimeoutMs", 6_000..=1_800_000, &mut consumers.session_timeout_ms),
+        ("maxPollIntervalMs", 1_000..=i32::MAX.unsigned_abs(), &mut consumers.max_poll_interval_ms),
         ("partitions", 1..=100_000, &mut consumers.partitions),
     ];
     read(json, |node| {

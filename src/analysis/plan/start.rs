@@ -78,10 +78,7 @@ pub enum LastUse {
 
 impl LastUse {
     fn of(stamp: Fence, assignment: &Assignment) -> Self {
-        match assignment
-            .assignment_version
-            .saturating_sub(stamp.assignment_version)
-        {
+        match assignment.assignment_version.saturating_sub(stamp.assignment_version) {
             _ if !stamp.is_set() => Self::Unknown,
             ..=0 => Self::Current,
             1 => Self::Previous,
@@ -99,10 +96,7 @@ impl PlanStart {
             assignment: Arc::new(assignment),
             version: RunningVersion::Unknown,
             staged_offsets: Vec::new(),
-            groups: groups
-                .into_iter()
-                .map(|id| (id, GroupFacts::default()))
-                .collect(),
+            groups: groups.into_iter().map(|id| (id, GroupFacts::default())).collect(),
             has_exempt_groups: false,
             gaps: Vec::new(),
             has_file_times: true,
@@ -116,10 +110,7 @@ impl PlanStart {
     /// Starts from a volume. Returns `None` if it has no assignment that brokers accept.
     #[must_use]
     pub fn of_volume(volume: &Volume) -> Option<Self> {
-        Self::of(
-            Snapshot::of_volume(volume, &Extras::default()),
-            &mut Ignore::default(),
-        )
+        Self::of(Snapshot::of_volume(volume, &Extras::default()), &mut Ignore::default())
     }
 
     /// Like [`Self::of_volume`], with the pods that the snapshot shows, and without what is exempt.
@@ -138,10 +129,7 @@ impl PlanStart {
         let volume = snapshot.volume()?;
         let assignment = volume.accepted()?;
         // A file in a subdirectory belongs to a group only if an entry names it.
-        let pinned = assignment
-            .consumer_groups
-            .iter()
-            .map(|entry| &entry.group_id);
+        let pinned = assignment.consumer_groups.iter().map(|entry| &entry.group_id);
         let nested = pinned
             .filter(|id| id.contains('/'))
             .filter_map(|id| volume.file_of(id).filter(|file| file.is_nested()));
@@ -149,9 +137,8 @@ impl PlanStart {
             let offsets = file.content.loaded();
             let facts = GroupFacts {
                 partitions: offsets.map_or(0, |offsets| offsets.reachable_offsets()),
-                last_use: offsets.map_or(LastUse::Unknown, |offsets| {
-                    LastUse::of(offsets.fence, assignment)
-                }),
+                last_use: offsets
+                    .map_or(LastUse::Unknown, |offsets| LastUse::of(offsets.fence, assignment)),
             };
             (Arc::from(file.group_id.as_str()), facts)
         });
@@ -177,14 +164,8 @@ impl PlanStart {
 
     /// The brokers that may be frozen.
     pub(super) fn suspects(&self) -> Vec<String> {
-        let frozen = self
-            .problems
-            .iter()
-            .filter(|one| one.kind.suspects_freeze());
-        frozen
-            .filter_map(Problem::broker)
-            .map(str::to_owned)
-            .collect()
+        let frozen = self.problems.iter().filter(|one| one.kind.suspects_freeze());
+        frozen.filter_map(Problem::broker).map(str::to_owned).collect()
     }
 
     /// Leaves out the exempt groups.
@@ -196,10 +177,8 @@ impl PlanStart {
             let entries = &mut Arc::make_mut(&mut self.assignment).consumer_groups;
             entries.retain(|entry| !ignore.exempt_group(&entry.group_id));
             let ids = (self.groups.keys()).chain(entries.iter().map(|entry| &entry.group_id));
-            self.accepted = ids
-                .filter(|id| ignore.exempt(&Subject::at_risk(id)))
-                .cloned()
-                .collect();
+            self.accepted =
+                ids.filter(|id| ignore.exempt(&Subject::at_risk(id))).cloned().collect();
         }
     }
 
@@ -213,10 +192,8 @@ impl PlanStart {
         let groups = cluster.group_ids().iter().map(|id| {
             let committed = offset_rows(&cluster.group_offsets(id, None)).len();
             let consumed = impact.get(id).map_or(0, |impact| impact.partitions.len());
-            let mut facts = GroupFacts {
-                partitions: u32_of(committed.max(consumed)),
-                ..GroupFacts::default()
-            };
+            let mut facts =
+                GroupFacts { partitions: u32_of(committed.max(consumed)), ..GroupFacts::default() };
             if resident.contains(id) {
                 facts.last_use = LastUse::Current;
             }

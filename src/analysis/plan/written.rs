@@ -20,11 +20,7 @@ impl WrittenStep {
     /// A restart with the default settings.
     #[must_use]
     pub fn restart(brokers: &str) -> Self {
-        Self {
-            kind: "restart".to_owned(),
-            value: brokers.to_owned(),
-            ..Self::default()
-        }
+        Self { kind: "restart".to_owned(), value: brokers.to_owned(), ..Self::default() }
     }
 
     /// Whether the step is a restart.
@@ -58,11 +54,7 @@ impl WrittenStep {
         }
         match self.kind.as_str() {
             "restart" => {
-                let brokers = if self.restarts_all() {
-                    json!("all")
-                } else {
-                    json!(ids)
-                };
+                let brokers = if self.restarts_all() { json!("all") } else { json!(ids) };
                 let settings = self.settings().into_iter();
                 let settings = settings.map(|(name, value)| (name, number_or_text(value)));
                 vec![settings.chain([("restart", brokers)]).collect()]
@@ -81,24 +73,16 @@ impl WrittenStep {
 #[must_use]
 pub fn step_flags(steps: &[WrittenStep]) -> Vec<(&str, String)> {
     let restarts = || steps.iter().filter(|step| step.is_restart());
-    let mut shared = restarts()
-        .next()
-        .map(WrittenStep::settings)
-        .unwrap_or_default();
+    let mut shared = restarts().next().map(WrittenStep::settings).unwrap_or_default();
     shared.retain(|setting| restarts().all(|step| step.settings().contains(setting)));
     let flags = steps.iter().map(|step| {
-        let unshared = step
-            .settings()
-            .into_iter()
-            .filter(|setting| !shared.contains(setting));
+        let unshared = step.settings().into_iter().filter(|setting| !shared.contains(setting));
         let value = unshared.fold(step.value.trim().to_owned(), |text, (name, value)| {
             format!("{text}:{name}={value}")
         });
         (step.kind.as_str(), value)
     });
-    flags
-        .chain(shared.iter().map(|&(name, value)| (name, value.to_owned())))
-        .collect()
+    flags.chain(shared.iter().map(|&(name, value)| (name, value.to_owned()))).collect()
 }
 
 /// Splits the value of `--restart`, `IDS[:how=MODE][:batch=N]`. Of repeated settings, the last counts.
@@ -120,9 +104,7 @@ pub fn split_restart_flag(text: &str) -> (&str, Option<&str>, Option<&str>) {
 /// The JSON value of a numeric setting. Anything else stays text, for the parser to reject.
 #[must_use]
 pub fn number_or_text(text: &str) -> Value {
-    text.trim()
-        .parse::<u32>()
-        .map_or_else(|_| text.into(), Value::from)
+    text.trim().parse::<u32>().map_or_else(|_| text.into(), Value::from)
 }
 
 #[cfg(test)]
@@ -136,21 +118,12 @@ mod tests {
             batch: batch.to_owned(),
             ..WrittenStep::restart(brokers)
         };
-        let steps = [
-            step("kaas-0.kaas:9092,kaas-1", "kill", "2"),
-            step("all", "", ""),
-        ];
+        let steps = [step("kaas-0.kaas:9092,kaas-1", "kill", "2"), step("all", "", "")];
         let flags = step_flags(&steps);
         assert_eq!(
             Vec::from_iter(flags.iter().map(|(_, text)| split_restart_flag(text))),
-            [
-                ("kaas-0.kaas:9092,kaas-1", Some("kill"), Some("2")),
-                ("all", None, None)
-            ]
+            [("kaas-0.kaas:9092,kaas-1", Some("kill"), Some("2")), ("all", None, None)]
         );
-        assert_eq!(
-            split_restart_flag("a:how=kill:batch=:how=x:y"),
-            ("a", Some("x:y"), Some(""))
-        );
+        assert_eq!(split_restart_flag("a:how=kill:batch=:how=x:y"), ("a", Some("x:y"), Some("")));
     }
 }

@@ -1,8 +1,5 @@
 //! A finding's advice as one paragraph.
-#![expect(
-    clippy::disallowed_fields,
-    reason = "the advice takes the arguments of the finding"
-)]
+#![expect(clippy::disallowed_fields, reason = "the advice takes the arguments of the finding")]
 
 use orrery_model::base::messages::{Localize, Message};
 use orrery_model::protocol::version::Version;

@@ -10,15 +10,8 @@ use crate::ignore::Subject;
 impl Problem {
     pub(crate) fn command_for(&self, action: Action) -> Option<Command> {
         let facts = self.facts();
-        let broker = self
-            .acted_on()
-            .map(|id| &**id)
-            .filter(|id| *id != NO_BROKER);
-        let group = self
-            .groups
-            .first()
-            .map(String::as_str)
-            .filter(|id| *id != UNNAMED_GROUP);
+        let broker = self.acted_on().map(|id| &**id).filter(|id| *id != NO_BROKER);
+        let group = self.groups.first().map(String::as_str).filter(|id| *id != UNNAMED_GROUP);
         let shown = |name: Option<&str>| name.filter(|_| !self.is_redacted).map(str::to_owned);
         match action {
             Action::Pod
@@ -42,10 +35,9 @@ impl Problem {
                 });
                 Some(Command::All(resets.collect()))
             }
-            _ => action.command(
-                [Some(self.file.as_str()), group, broker].map(shown),
-                facts.accepts,
-            ),
+            _ => {
+                action.command([Some(self.file.as_str()), group, broker].map(shown), facts.accepts)
+            }
         }
     }
 }

@@ -102,9 +102,7 @@ impl Facts {
         } = self;
         *exposed = None;
         accepts.clear();
-        [broker, home, transaction, coordinator]
-            .into_iter()
-            .flatten()
+        [broker, home, transaction, coordinator].into_iter().flatten()
     }
 
     /// The sentences of all steps as one message.
@@ -139,9 +137,7 @@ impl Facts {
             _ => usual,
         };
         let arguments = self.arguments().into_iter();
-        arguments.fold(Message::new(key), |message, (name, value)| {
-            message.with(name, value)
-        })
+        arguments.fold(Message::new(key), |message, (name, value)| message.with(name, value))
     }
 
     /// The arguments of the advice and of the steps. A sentence shows a missing one as a placeholder.
@@ -258,8 +254,7 @@ impl Problem {
 
     /// The broker that the finding's steps restart.
     pub(crate) fn restarted_broker(&self) -> Option<&Arc<str>> {
-        self.acted_on()
-            .filter(|_| self.kind.restarts_broker(self.facts().version))
+        self.acted_on().filter(|_| self.kind.restarts_broker(self.facts().version))
     }
 
     pub(crate) fn set_restart(&mut self, exposed: Option<Arc<[String]>>, accepts: Vec<String>) {

@@ -41,9 +41,7 @@ impl Problem {
 
     /// A note leaves open whether something is wrong.
     pub(crate) fn urgency(&self) -> Urgency {
-        self.harm()
-            .heading
-            .map_or(Urgency::Check, |_| self.harm().urgency)
+        self.harm().heading.map_or(Urgency::Check, |_| self.harm().urgency)
     }
 }
 

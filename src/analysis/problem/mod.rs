@@ -114,14 +114,8 @@ impl ItemList {
 impl Problem {
     /// A finding in this file.
     pub(crate) fn new(kind: &'static Kind, file: &str) -> Self {
-        let message = kind
-            .texts
-            .map_or_else(|| kind.label(), |[message, _]| message.into());
-        Self {
-            is_finding: true,
-            file: file.to_owned(),
-            ..Self::of(kind, Standing::Known, message)
-        }
+        let message = kind.texts.map_or_else(|| kind.label(), |[message, _]| message.into());
+        Self { is_finding: true, file: file.to_owned(), ..Self::of(kind, Standing::Known, message) }
     }
 
     /// A problem without a place in a file.
@@ -154,10 +148,7 @@ impl Problem {
     /// A finding at a line of admin tables.
     pub(crate) fn in_tables(kind: &'static Kind, at: &Location) -> Self {
         Self {
-            at: Some(Pos {
-                line: at.line,
-                column: 1,
-            }),
+            at: Some(Pos { line: at.line, column: 1 }),
             partitions: Some(Vec::new()),
             ..Self::new(kind, &at.file)
         }
@@ -165,35 +156,22 @@ impl Problem {
 
     /// Has the message with this key in place of its kind's, with the same arguments.
     pub(crate) fn worded(self, key: Key) -> Self {
-        Self {
-            message: self.message.reworded(key),
-            ..self
-        }
+        Self { message: self.message.reworded(key), ..self }
     }
 
     /// Has this headline, with the arguments that the message has so far.
     pub(crate) fn headed(self, key: Key) -> Self {
-        Self {
-            headline: Some(self.message.reworded(key)),
-            ..self
-        }
+        Self { headline: Some(self.message.reworded(key)), ..self }
     }
 
     /// Sets the headline and its reason.
     pub(crate) fn concluding(self, (headline, reason): (Message, Message)) -> Self {
-        Self {
-            headline: Some(headline),
-            reason: Some(reason),
-            ..self
-        }
+        Self { headline: Some(headline), reason: Some(reason), ..self }
     }
 
     /// Adds a sentence to the message.
     pub(crate) fn followed_by(self, rest: Option<Message>) -> Self {
-        Self {
-            message: rest.into_iter().fold(self.message, then),
-            ..self
-        }
+        Self { message: rest.into_iter().fold(self.message, then), ..self }
     }
 
     /// Makes it a suspicion, as when a damaged snapshot shows it.
@@ -202,10 +180,7 @@ impl Problem {
     }
 
     pub(crate) fn named(self, name: impl Into<String>) -> Self {
-        Self {
-            name: Some(name.into()),
-            ..self
-        }
+        Self { name: Some(name.into()), ..self }
     }
 
     pub(crate) fn detailed(self, detail: Detail) -> Self {
@@ -213,19 +188,13 @@ impl Problem {
     }
 
     pub(crate) fn repaired_by(self, steps: impl IntoIterator<Item = Step>) -> Self {
-        Self {
-            repair: Some(Vec::from_iter(steps)),
-            ..self
-        }
+        Self { repair: Some(Vec::from_iter(steps)), ..self }
     }
 
     /// The file and line. The line is 1 if the finding is about the whole file.
     #[must_use]
     pub fn location(&self) -> Location {
-        Location {
-            file: self.file.as_str().into(),
-            line: self.at.map_or(1, |at| at.line),
-        }
+        Location { file: self.file.as_str().into(), line: self.at.map_or(1, |at| at.line) }
     }
 
     /// The affected offsets partitions.
@@ -248,10 +217,7 @@ impl Problem {
     pub(crate) fn located_in(self, json: &JsonIndex, path: &Path) -> Self {
         match json.position(path) {
             Some(at) => self.at(path, at),
-            _ => Self {
-                path: Some(path.to_string()),
-                ..self
-            },
+            _ => Self { path: Some(path.to_string()), ..self },
         }
     }
 
@@ -269,10 +235,7 @@ impl Problem {
     /// Takes the location and the reason from a parse error.
     pub(crate) fn with_error(mut self, error: &JsonError) -> Self {
         self.path = Some(error.path.clone());
-        let at = Pos {
-            line: error.line,
-            column: error.column,
-        };
+        let at = Pos { line: error.line, column: error.column };
         self.at = Some(at).filter(|at| at.line > 0);
         self.with("reason", vec![error.message.clone()])
     }
@@ -308,8 +271,7 @@ impl Problem {
     }
 
     pub(crate) fn with_list(self, items: &ItemList) -> Self {
-        self.with("count", items.count)
-            .with("items", first_few(&items.shown, ITEMS_MAX))
+        self.with("count", items.count).with("items", first_few(&items.shown, ITEMS_MAX))
     }
 
     /// The stable code.
@@ -370,15 +332,10 @@ mod tests {
                 ..File::default()
             }]));
             let repairs = report.findings.iter();
-            repairs
-                .filter_map(|finding| finding.repair(text))
-                .collect::<Vec<_>>()
+            repairs.filter_map(|finding| finding.repair(text)).collect::<Vec<_>>()
         };
         assert_eq!(repairs(r#"{"t/0":5}"#), [r#"{"offsets":{"t/0":5}}"#]);
-        assert_eq!(
-            repairs("\u{feff}{\"offsets\":{\"t/0\":5}}"),
-            [r#"{"offsets":{"t/0":5}}"#]
-        );
+        assert_eq!(repairs("\u{feff}{\"offsets\":{\"t/0\":5}}"), [r#"{"offsets":{"t/0":5}}"#]);
         assert_eq!(repairs(r#"{"offsets":{"t/0":5"#), Vec::<String>::new());
         assert_eq!(repairs(r#"{"offsets":{"t/0":-5}}"#), Vec::<String>::new());
     }

@@ -40,18 +40,14 @@ impl Precondition {
     pub(crate) fn repair(&self) -> FileRepair {
         FileRepair {
             text: self.message(),
-            command: self
-                .fix
-                .map(|fix| Command::RepairFile(Some(self.file.clone()), fix)),
+            command: self.fix.map(|fix| Command::RepairFile(Some(self.file.clone()), fix)),
             is_of_reassignment: matches!(self.damage, Damage::MovedOffsets { .. }),
         }
     }
 
     pub fn message(&self) -> Message {
         let naming_file = |key| {
-            Message::new(key)
-                .with("broker", self.broker.as_str())
-                .with("path", self.file.as_str())
+            Message::new(key).with("broker", self.broker.as_str()).with("path", self.file.as_str())
         };
         let message = match self.damage {
             Damage::ProducerIds => naming_file(keys::START_NEEDS_PRODUCER_IDS),
@@ -87,9 +83,7 @@ impl Preconditions {
         let mut files_by_broker = BTreeMap::<&str, BTreeMap<&str, Repair>>::new();
         let mut moved = BTreeMap::new();
         let last_pins = LazyCell::new(|| {
-            let entries = view
-                .iter()
-                .flat_map(|view| &view.assignment().consumer_groups);
+            let entries = view.iter().flat_map(|view| &view.assignment().consumer_groups);
             let mut pins = BTreeMap::new();
             pins.extend(entries.map(|entry| (&*entry.group_id, &*entry.broker)));
             pins
@@ -127,16 +121,12 @@ impl Preconditions {
         }
         for (broker, files) in files_by_broker {
             let count = files.len();
-            let needed = of_files(broker, files, count, |more_files| Damage::Offsets {
-                more_files,
-            });
-            all.offsets
-                .extend(needed.map(|one| (broker.to_owned(), one)));
+            let needed =
+                of_files(broker, files, count, |more_files| Damage::Offsets { more_files });
+            all.offsets.extend(needed.map(|one| (broker.to_owned(), one)));
         }
         let count = moved.len();
-        all.moved = of_files("", moved, count, |more_files| Damage::MovedOffsets {
-            more_files,
-        });
+        all.moved = of_files("", moved, count, |more_files| Damage::MovedOffsets { more_files });
         all
     }
 
@@ -157,20 +147,13 @@ impl Preconditions {
         } else if let Some(broker) = finding.restarted_broker() {
             // The finding's own steps repair its own file.
             let producer_ids = self.producer_ids.get(&**broker);
-            needed.extend(
-                producer_ids
-                    .filter(|_| !finding.kind.raises_next_block())
-                    .cloned(),
-            );
-            let files = self
-                .unloadable
-                .iter()
-                .map(|(file, repair)| (file.as_str(), *repair));
+            needed.extend(producer_ids.filter(|_| !finding.kind.raises_next_block()).cloned());
+            let files = self.unloadable.iter().map(|(file, repair)| (file.as_str(), *repair));
             let own = self.unloadable.contains_key(&finding.file);
             let others = files.filter(|(file, _)| *file != finding.file);
             let count = self.unloadable.len() - usize::from(own);
-            needed.extend(of_files(broker, others, count, |more_files| {
-                Damage::Offsets { more_files }
+            needed.extend(of_files(broker, others, count, |more_files| Damage::Offsets {
+                more_files,
             }));
         }
         if actions(finding.kind.steps).contains(&Action::Recompute) {
@@ -201,7 +184,5 @@ fn of_files<'f>(
 
 /// The group of a finding that says that a coordinator cannot load its offsets.
 fn group_without_offsets(finding: &Problem) -> Option<&str> {
-    finding
-        .group()
-        .filter(|_| finding.kind.has_unloadable_offsets())
+    finding.group().filter(|_| finding.kind.has_unloadable_offsets())
 }

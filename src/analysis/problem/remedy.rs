@@ -24,16 +24,8 @@ impl Problem {
             system: None,
             version: facts.version,
             arguments: facts.arguments().into_iter().chain(self.names()).collect(),
-            advice: Some(
-                facts
-                    .advice(self.kind)
-                    .with("kaas", facts.version.variant()),
-            ),
-            files: self
-                .preconditions()
-                .iter()
-                .map(Precondition::repair)
-                .collect(),
+            advice: Some(facts.advice(self.kind).with("kaas", facts.version.variant())),
+            files: self.preconditions().iter().map(Precondition::repair).collect(),
             exposed: facts.exposed.as_deref(),
             nodes: &facts.out_of_sync,
             throttles: &facts.throttles,
@@ -44,10 +36,7 @@ impl Problem {
 
     /// The arguments with which steps name the finding's group and file.
     pub(crate) fn names(&self) -> [(&'static str, String); 2] {
-        [
-            ("group", self.groups.first().cloned().unwrap_or_default()),
-            ("path", self.file.clone()),
-        ]
+        [("group", self.groups.first().cloned().unwrap_or_default()), ("path", self.file.clone())]
     }
 }
 
@@ -61,31 +50,21 @@ mod tests {
 
     #[test]
     fn the_steps_of_each_kind_are_its_advice() {
-        for kind in [
-            registry::findings_in(System::Kaas),
-            registry::findings_in(System::Kafka),
-        ]
-        .concat()
+        for kind in
+            [registry::findings_in(System::Kaas), registry::findings_in(System::Kafka)].concat()
         {
             let steps = kind.step_templates();
             for (locale, separator) in [(Locale::English, " "), (Locale::Chinese, "")] {
                 let texts = steps.iter().map(|step| {
-                    let heading = step
-                        .heading
-                        .clone()
-                        .filter(|_| step.is_alternative)
-                        .map(sentence);
-                    let parts = heading
-                        .into_iter()
-                        .chain(step.condition.clone())
-                        .chain([step.prose()]);
+                    let heading =
+                        step.heading.clone().filter(|_| step.is_alternative).map(sentence);
+                    let parts =
+                        heading.into_iter().chain(step.condition.clone()).chain([step.prose()]);
                     Vec::from_iter(parts.map(|text| text.text_in(locale))).join(separator)
                 });
                 assert_eq!(
                     Vec::from_iter(texts).join(separator),
-                    Known::unnamed()
-                        .sentence(kind.texts.unwrap()[1])
-                        .text_in(locale)
+                    Known::unnamed().sentence(kind.texts.unwrap()[1]).text_in(locale)
                 );
             }
         }

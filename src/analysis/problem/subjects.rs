@@ -60,12 +60,8 @@ impl Problem {
     /// Whether the finding says that a broker stores no commits.
     pub(crate) fn is_about_activity(&self) -> bool {
         self.kind.suspects_freeze()
-            || [
-                BROKER_LISTED_DEAD,
-                GROUPS_STOPPED_COMMITTING,
-                BROKER_WITHOUT_RECENT_COMMITS,
-            ]
-            .contains(&self.kind)
+            || [BROKER_LISTED_DEAD, GROUPS_STOPPED_COMMITTING, BROKER_WITHOUT_RECENT_COMMITS]
+                .contains(&self.kind)
     }
 
     pub(crate) fn subjects_mut(&mut self) -> &mut Vec<Subject> {
@@ -75,12 +71,7 @@ impl Problem {
 
     /// Sets the subjects, each with the name of the kind.
     pub(crate) fn about(mut self, subjects: impl IntoIterator<Item = Subject>) -> Self {
-        self.subjects = Some(
-            subjects
-                .into_iter()
-                .map(|one| one.of_kind(self.kind))
-                .collect(),
-        );
+        self.subjects = Some(subjects.into_iter().map(|one| one.of_kind(self.kind)).collect());
         self
     }
 
@@ -90,11 +81,7 @@ impl Problem {
         field: Field,
         names: impl IntoIterator<Item = impl AsRef<str>>,
     ) -> Self {
-        self.about(
-            names
-                .into_iter()
-                .map(|name| Subject::of(field, name.as_ref())),
-        )
+        self.about(names.into_iter().map(|name| Subject::of(field, name.as_ref())))
     }
 
     /// Like [`Self::subjects`], but has the replicas that are out of sync by partition, and not by topic.

@@ -1,8 +1,5 @@
 //! Redacts the explanation of one group in a volume.
-#![expect(
-    clippy::disallowed_fields,
-    reason = "redaction replaces the names in arguments"
-)]
+#![expect(clippy::disallowed_fields, reason = "redaction replaces the names in arguments")]
 
 use orrery_model::base::messages::{Arg, Message};
 

@@ -97,14 +97,8 @@ impl Redaction {
         finding.file = self.file(&finding.file);
         finding.path = finding.path.take().map(|path| self.path(&path));
         self.message(&mut finding.message);
-        finding
-            .headline
-            .iter_mut()
-            .for_each(|headline| self.message(headline));
-        finding
-            .reason
-            .iter_mut()
-            .for_each(|reason| self.message(reason));
+        finding.headline.iter_mut().for_each(|headline| self.message(headline));
+        finding.reason.iter_mut().for_each(|reason| self.message(reason));
         finding.name = finding.name.take().map(|name| self.list(&name));
         for group in &mut finding.groups {
             self.replace(group);
@@ -134,11 +128,7 @@ impl Redaction {
         if let Some(file) = &mut group.file {
             file.path = format!("__consumer_offsets/{}.json", group.group_id);
         }
-        for broker in [
-            &mut group.coordinator,
-            &mut group.hash_coordinator,
-            &mut group.preferred,
-        ] {
+        for broker in [&mut group.coordinator, &mut group.hash_coordinator, &mut group.preferred] {
             self.replace_optional(broker);
         }
         for offset in &mut group.offsets {

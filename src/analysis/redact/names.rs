@@ -10,22 +10,12 @@ pub(super) fn brokers(volume: &Volume) -> Vec<String> {
         names.push(&assignment.controller);
         names.extend(assignment.brokers.iter().map(|row| &*row.id));
         names.extend(assignment.partitions.iter().map(|row| &*row.broker));
-        names.extend(
-            assignment
-                .consumer_groups
-                .iter()
-                .map(|entry| &*entry.broker),
-        );
+        names.extend(assignment.consumer_groups.iter().map(|entry| &*entry.broker));
     }
     names.extend(volume.producer_ids.iter().map(|file| file.broker.as_str()));
     names.extend(volume.fences.iter().map(|file| file.broker.as_str()));
     names.extend(volume.markers.iter().map(|file| file.broker.as_str()));
-    names.extend(
-        volume
-            .strays
-            .iter()
-            .filter_map(|stray| broker_of(&stray.path)),
-    );
+    names.extend(volume.strays.iter().filter_map(|stray| broker_of(&stray.path)));
     names.into_iter().map(str::to_owned).collect()
 }
 
@@ -45,19 +35,11 @@ fn broker_of(path: &str) -> Option<&str> {
 pub(super) fn groups(volume: &Volume) -> Vec<String> {
     let mut names = group_ids(volume);
     names.extend(
-        volume
-            .nested_groups
-            .iter()
-            .chain(&volume.hidden_groups)
-            .map(|file| file.group_id.as_str()),
+        volume.nested_groups.iter().chain(&volume.hidden_groups).map(|file| file.group_id.as_str()),
     );
     let slots = volume.slots.iter().filter_map(|slot| slot.content.loaded());
     let transactions = slots.flat_map(|slot| slot.entries.values());
-    names.extend(
-        transactions
-            .flat_map(|transaction| &transaction.groups)
-            .map(String::as_str),
-    );
+    names.extend(transactions.flat_map(|transaction| &transaction.groups).map(String::as_str));
     names.into_iter().map(str::to_owned).collect()
 }
 
@@ -79,43 +61,20 @@ pub(super) fn topics(volume: &Volume) -> Vec<String> {
         names.extend(unloaded.map(|item| topic_of(item)));
     }
     for slot in volume.slots.iter().filter_map(|slot| slot.content.loaded()) {
-        let partitions = slot
-            .entries
-            .values()
-            .flat_map(|transaction| &transaction.partitions);
+        let partitions = slot.entries.values().flat_map(|transaction| &transaction.partitions);
         names.extend(partitions.map(|partitions| partitions.topic.as_str()));
     }
-    for marker in volume
-        .markers
-        .iter()
-        .filter_map(|file| file.content.loaded())
-    {
-        names.extend(
-            marker
-                .partitions
-                .iter()
-                .map(|partitions| partitions.topic.as_str()),
-        );
+    for marker in volume.markers.iter().filter_map(|file| file.content.loaded()) {
+        names.extend(marker.partitions.iter().map(|partitions| partitions.topic.as_str()));
     }
-    names
-        .into_iter()
-        .filter(|name| !FIELDS.contains(name))
-        .map(str::to_owned)
-        .collect()
+    names.into_iter().filter(|name| !FIELDS.contains(name)).map(str::to_owned).collect()
 }
 
 pub(super) fn transactions(volume: &Volume) -> Vec<String> {
     let slots = volume.slots.iter().filter_map(|slot| slot.content.loaded());
-    let markers = volume
-        .markers
-        .iter()
-        .filter_map(|file| file.content.loaded());
+    let markers = volume.markers.iter().filter_map(|file| file.content.loaded());
     let markers = markers.map(|marker| &marker.transactional_id);
-    slots
-        .flat_map(|slot| slot.entries.keys())
-        .chain(markers)
-        .cloned()
-        .collect()
+    slots.flat_map(|slot| slot.entries.keys()).chain(markers).cloned().collect()
 }
 
 /// Names of stray and outside files, which may reveal deleted groups.
@@ -126,10 +85,7 @@ pub(super) fn files(volume: &Volume) -> Vec<String> {
         let name = name.strip_suffix(".tmp").unwrap_or(name);
         name.strip_suffix(".json").unwrap_or(name).to_owned()
     };
-    names
-        .map(stem)
-        .chain(volume.outside.iter().cloned())
-        .collect()
+    names.map(stem).chain(volume.outside.iter().cloned()).collect()
 }
 
 /// The topic part of a key. Kafka topic names contain no slash.

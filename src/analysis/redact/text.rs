@@ -2,10 +2,7 @@
 //!
 //! Message arguments are filtered by an allowlist: numbers and keywords stay, known names get their
 //! pseudonym, and anything else is hidden because it may be an unknown name.
-#![expect(
-    clippy::disallowed_fields,
-    reason = "redaction replaces the names in arguments"
-)]
+#![expect(clippy::disallowed_fields, reason = "redaction replaces the names in arguments")]
 
 use orrery_model::base::json;
 use orrery_model::base::messages::{Arg, Message};
@@ -45,9 +42,8 @@ impl Redaction {
             return path.to_owned();
         }
         let below = path.split_once('/');
-        let (folder, name) = below
-            .filter(|(folder, _)| LAYOUT.folders.contains(folder))
-            .unwrap_or(("", path));
+        let (folder, name) =
+            below.filter(|(folder, _)| LAYOUT.folders.contains(folder)).unwrap_or(("", path));
         let mut endings = LAYOUT.endings.iter();
         let cut = endings.find_map(|ending| Some((name.strip_suffix(ending)?, *ending)));
         let (stem, ending) = cut.unwrap_or((name, ""));
@@ -104,11 +100,7 @@ impl Redaction {
         match (self.pseudonyms.get(name), name.rsplit_once('/')) {
             (Some(pseudonym), _) => pseudonym.to_string(),
             (None, Some((topic, partition))) => {
-                let partition = if is_number(partition) {
-                    partition
-                } else {
-                    HIDDEN
-                };
+                let partition = if is_number(partition) { partition } else { HIDDEN };
                 format!("{}/{partition}", self.name(topic))
             }
             (None, None) => HIDDEN.to_owned(),
@@ -128,12 +120,8 @@ impl Redaction {
     }
 
     fn item(&self, item: &str) -> String {
-        let unquoted = item
-            .strip_prefix('"')
-            .and_then(|rest| rest.strip_suffix('"'));
-        let counted = item
-            .rsplit_once([' ', '='])
-            .filter(|(_, count)| is_number(count));
+        let unquoted = item.strip_prefix('"').and_then(|rest| rest.strip_suffix('"'));
+        let counted = item.rsplit_once([' ', '=']).filter(|(_, count)| is_number(count));
         match (unquoted, counted) {
             _ if self.pseudonyms.get(item).is_some() => self.name(item),
             (Some(name), _) => format!("\"{}\"", self.name(name)),

@@ -195,10 +195,7 @@ impl Kind {
 
     /// The same for the brokers of one release.
     pub fn step_templates_in(&self, version: RunningVersion) -> Vec<Step> {
-        let known = Known {
-            version,
-            ..Known::unnamed()
-        };
+        let known = Known { version, ..Known::unnamed() };
         let advice = self.texts.map(|[_, advice]| known.sentence(advice));
         Known { advice, ..known }.steps(self.steps)
     }
@@ -322,10 +319,7 @@ mod tests {
 
     #[test]
     fn names_are_unique() {
-        assert_eq!(
-            BTreeSet::from_iter(ALL.iter().map(|kind| kind.name)).len(),
-            ALL.len()
-        );
+        assert_eq!(BTreeSet::from_iter(ALL.iter().map(|kind| kind.name)).len(), ALL.len());
     }
 
     #[test]

@@ -33,10 +33,7 @@ pub fn assignor_input(tables: &Tables, id: Option<&str>) -> Result<AssignorInput
     let group = select(tables, id)?;
     let (members, mut topics) = (group.members(), BTreeMap::new());
     for (name, seen) in group.consumed_topics() {
-        let count = tables
-            .topics
-            .get(&*name)
-            .map_or(seen, |count| seen.max(*count));
+        let count = tables.topics.get(&*name).map_or(seen, |count| seen.max(*count));
         topics.insert(name, Topic::of(count));
     }
     let partitions = topics.values().map(|topic| u64::from(topic.partitions));
@@ -58,18 +55,11 @@ pub fn assignor_input(tables: &Tables, id: Option<&str>) -> Result<AssignorInput
         notes.push(Message::new(keys::TABLES_ASSIGN_CUSTOM).with("assignor", name.as_str()));
     }
     let group = assignor::Group {
-        members: members
-            .into_iter()
-            .map(|member| subscriber(member, &topics))
-            .collect(),
+        members: members.into_iter().map(|member| subscriber(member, &topics)).collect(),
         topics,
         ..assignor::Group::default()
     };
-    Ok(AssignorInput {
-        group,
-        assignor,
-        notes,
-    })
+    Ok(AssignorInput { group, assignor, notes })
 }
 
 fn select<'t>(tables: &'t Tables, id: Option<&str>) -> Result<&'t Group, Message> {
@@ -91,10 +81,7 @@ fn subscriber(member: Member, topics: &BTreeMap<Arc<str>, Topic>) -> assignor::M
     let owned = member
         .assignment
         .into_iter()
-        .map(|(topic, index)| Partition {
-            topic,
-            partition: index.cast_signed(),
-        });
+        .map(|(topic, index)| Partition { topic, partition: index.cast_signed() });
     assignor::Member {
         id: member.id,
         instance: member.instance_id.map(Arc::from),

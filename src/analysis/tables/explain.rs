@@ -103,20 +103,14 @@ impl Explainer {
             extras,
             replicas: &Replicas::of(tables, extras),
         };
-        Self {
-            problems: kafka::all(input, &mut Ignore::default()),
-            redacted: None,
-        }
+        Self { problems: kafka::all(input, &mut Ignore::default()), redacted: None }
     }
 
     /// Its explanations have the pseudonyms of [`Tables::redacted`].
     #[must_use]
     pub fn redacted(tables: &Tables, extras: &Extras) -> Self {
         let [(tables, extras)] = Tables::redacted_copies([(tables, extras)]);
-        Self {
-            problems: Self::new(&tables, &extras).problems,
-            redacted: Some(tables),
-        }
+        Self { problems: Self::new(&tables, &extras).problems, redacted: Some(tables) }
     }
 
     /// `tables` are those that it was made from.
@@ -168,10 +162,7 @@ fn explain_as(
         Message::new(key)
             .with("group", group)
             .with("hash", shown(hash))
-            .with(
-                "absolute",
-                shown(hash.map(|hash| hash.checked_abs().unwrap_or(0))),
-            )
+            .with("absolute", shown(hash.map(|hash| hash.checked_abs().unwrap_or(0))))
             .with("partition", partition)
             .with("count", count.to_string())
             .with("broker", coordinator.clone().unwrap_or_default())
@@ -192,11 +183,7 @@ fn explain_as(
         (None, None) => (keys::TABLES_EXPLAIN_UNKNOWN, keys::TABLES_STEP_UNKNOWN),
     };
     let steps = if partition == by_hash {
-        vec![
-            keys::TABLES_STEP_HASH,
-            keys::TABLES_STEP_PARTITION,
-            last_step,
-        ]
+        vec![keys::TABLES_STEP_HASH, keys::TABLES_STEP_PARTITION, last_step]
     } else {
         vec![keys::TABLES_STEP_RPK, last_step]
     };
@@ -216,10 +203,7 @@ fn explain_as(
     Explanation {
         group_id: group.to_owned(),
         headline: say(headline),
-        steps: steps
-            .into_iter()
-            .map(|key| ExplanationStep { text: say(key) })
-            .collect(),
+        steps: steps.into_iter().map(|key| ExplanationStep { text: say(key) }).collect(),
         coordinator,
         served,
         error: (served == Some(false)).then_some("COORDINATOR_NOT_AVAILABLE"),
@@ -229,14 +213,10 @@ fn explain_as(
         group: known.map(|(_, known)| GroupReport::new(tables, group, known)),
         lag: Lag::of(known),
         findings: findings(tables, problems, group, row),
-        notes: [
-            absence,
-            row.and_then(failover),
-            row.and_then(preferred_leader),
-        ]
-        .into_iter()
-        .flatten()
-        .collect(),
+        notes: [absence, row.and_then(failover), row.and_then(preferred_leader)]
+            .into_iter()
+            .flatten()
+            .collect(),
         unchecked,
     }
 }
@@ -274,11 +254,7 @@ fn findings(
     group: &str,
     row: Option<&OffsetsPartition>,
 ) -> Vec<Problem> {
-    let rows = tables
-        .groups
-        .get(group)
-        .into_iter()
-        .flat_map(|group| &group.offsets);
+    let rows = tables.groups.get(group).into_iter().flat_map(|group| &group.offsets);
     let read = BTreeSet::from_iter(rows.filter_map(|row| Some(&*row.partition.as_ref()?.0)));
     let of_group =
         |finding: &Problem| match row.filter(|row| finding.partitions().contains(&row.index)) {
@@ -292,9 +268,7 @@ fn findings(
                 let is_of_topic = || {
                     finding.subjects().iter().any(|one| {
                         one.get(Field::Group).is_none()
-                            && one
-                                .get(Field::Topic)
-                                .is_some_and(|topic| read.contains(topic))
+                            && one.get(Field::Topic).is_some_and(|topic| read.contains(topic))
                     })
                 };
                 let bears = finding.is_finding

@@ -133,12 +133,7 @@ impl<'t> Analysis<'t> {
         let [judged] = ignore.filtered([tables]);
         let replicas = Replicas::of(tables, extras);
         let all = kafka::all(
-            Input {
-                whole: tables,
-                judged: &judged,
-                extras,
-                replicas: &replicas,
-            },
+            Input { whole: tables, judged: &judged, extras, replicas: &replicas },
             ignore,
         );
         let (findings, states): (Vec<_>, Vec<_>) = all.into_iter().partition(|one| one.is_finding);
@@ -160,35 +155,22 @@ impl<'t> Analysis<'t> {
             Cow::Owned(filtered) => Lag::of(&filtered.groups),
         };
         let unseen = unseen::all(tables, extras);
-        let assessment = assess(
-            &judged, extras, totals, &findings, judged_lag, states, unseen,
-        );
+        let assessment = assess(&judged, extras, totals, &findings, judged_lag, states, unseen);
         let report = Report {
             verdict: Verdict::of(&assessment),
             totals,
             lag,
             files: tables.files.iter().map(|file| file.path.clone()).collect(),
             brokers: brokers(tables, &replicas),
-            groups: groups
-                .map(|(id, group)| GroupReport::new(tables, id, group))
-                .collect(),
+            groups: groups.map(|(id, group)| GroupReport::new(tables, id, group)).collect(),
             findings,
         };
-        Self {
-            report,
-            judged,
-            replicas,
-            assessment,
-        }
+        Self { report, judged, replicas, assessment }
     }
 
     /// All problems: the findings, worst first, and then the lag.
     pub fn problems(&self) -> impl Iterator<Item = Problem> {
-        self.report
-            .findings
-            .iter()
-            .chain(&self.assessment.states)
-            .cloned()
+        self.report.findings.iter().chain(&self.assessment.states).cloned()
     }
 
     /// What the tables do not show.
@@ -200,12 +182,7 @@ impl<'t> Analysis<'t> {
     /// Drafts the answer. To hide its names, analyze [redacted](Tables::redacted) tables.
     #[must_use]
     pub fn draft(&self) -> Draft<'_> {
-        Draft::new(
-            &self.assessment,
-            Sample::of(&self.report.findings),
-            None,
-            |_, _| {},
-        )
+        Draft::new(&self.assessment, Sample::of(&self.report.findings), None, |_, _| {})
     }
 }
 
@@ -231,43 +208,22 @@ impl GroupReport {
 
 fn brokers(tables: &Tables, replicas: &Replicas) -> Vec<BrokerReport> {
     let rows = || tables.partitions().iter();
-    let groups = tally(
-        tables
-            .groups
-            .values()
-            .filter_map(|group| tables.coordinator_of(group)),
-    );
+    let groups = tally(tables.groups.values().filter_map(|group| tables.coordinator_of(group)));
     let counts = [
         tally(rows().filter_map(|row| row.leader)),
         tally(rows().filter_map(|row| row.replicas.first().copied())),
         tally(rows().flat_map(|row| row.replicas.clone())),
-        tally(
-            rows()
-                .filter(|row| row.leader.is_some())
-                .flat_map(|row| row.isr.clone()),
-        ),
+        tally(rows().filter(|row| row.leader.is_some()).flat_map(|row| row.isr.clone())),
     ];
     let has_groups = (tables.has_all_groups || !tables.groups.is_empty())
         && (tables.whole_topic().is_some()
-            || tables
-                .groups
-                .keys()
-                .all(|id| tables.coordinator(id).is_some()));
+            || tables.groups.keys().all(|id| tables.coordinator(id).is_some()));
     let report = |id: u32| {
         let [leaders, preferred, replicas, in_sync] = counts.each_ref().map(|counts| {
-            tables
-                .whole_topic()
-                .map(|_| counts.get(&id).copied().unwrap_or_default())
+            tables.whole_topic().map(|_| counts.get(&id).copied().unwrap_or_default())
         });
         let groups = has_groups.then(|| groups.get(&id).copied().unwrap_or_default());
-        BrokerReport {
-            id: id.to_string(),
-            groups,
-            leaders,
-            preferred,
-            replicas,
-            in_sync,
-        }
+        BrokerReport { id: id.to_string(), groups, leaders, preferred, replicas, in_sync }
     };
     replicas.brokers.iter().copied().map(report).collect()
 }

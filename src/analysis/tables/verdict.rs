@@ -68,33 +68,19 @@ pub(super) fn assess(
 fn lagging(tables: &Tables, extras: &Extras, states: &[Problem]) -> Option<(Headline, Vec<Line>)> {
     let stalled = states.iter().filter_map(|state| {
         let (id, group) = tables.groups.get_key_value(state.group()?)?;
-        Some((
-            Progress::of(group)?.lag,
-            id,
-            lag::stalled_ms(id, group, extras)?,
-        ))
+        Some((Progress::of(group)?.lag, id, lag::stalled_ms(id, group, extras)?))
     });
     let trend = |id: &str, after| match extras.earlier.get(id) {
-        Some(old) => Line::Trend {
-            group: id.to_owned(),
-            before: old.lag,
-            after,
-        },
+        Some(old) => Line::Trend { group: id.to_owned(), before: old.lag, after },
         None => Line::NoTrend,
     };
     if let Some((lag, id, ms)) = stalled.max() {
         let group = id.clone();
-        return Some((
-            Headline::Stalled { group, ms },
-            vec![trend(id, lag), Line::CheckConsumers],
-        ));
+        return Some((Headline::Stalled { group, ms }, vec![trend(id, lag), Line::CheckConsumers]));
     }
     let (id, group, lag) = most_lagging(tables)?;
-    let headline = Headline::Lagging {
-        group: id.to_owned(),
-        lag,
-        is_lower_bound: group.may_lag_more(),
-    };
+    let headline =
+        Headline::Lagging { group: id.to_owned(), lag, is_lower_bound: group.may_lag_more() };
     Some((headline, vec![trend(id, lag)]))
 }
 

@@ -6,10 +6,7 @@ use orrery_analysis::assignors::parse_assignor;
 fn assignors_have_their_java_names() {
     for (name, expected) in [
         ("org.apache.kafka.clients.consumer.RangeAssignor", "range"),
-        (
-            "org.apache.kafka.coordinator.group.assignor.RangeAssignor",
-            "server-range",
-        ),
+        ("org.apache.kafka.coordinator.group.assignor.RangeAssignor", "server-range"),
         ("CooperativeStickyAssignor", "cooperative-sticky"),
         ("ROUND_ROBIN", "roundrobin"),
     ] {

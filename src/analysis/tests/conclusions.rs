@@ -36,11 +36,7 @@ fn restart(start: &PlanStart, batch: u32, limits: &[&str]) -> (Verdict, Answer) 
         limits: limits.iter().map(|limit| limit.parse().unwrap()).collect(),
         ..PlanOptions::default()
     };
-    let inputs = PlanInputs {
-        start,
-        changes: &[change],
-        options: &options,
-    };
+    let inputs = PlanInputs { start, changes: &[change], options: &options };
     let (forecast, answer) = complete(inputs.answered(&Uninterrupted)).unwrap();
     (forecast.verdict, answer)
 }
@@ -56,9 +52,7 @@ fn kafka(names: &[&str]) -> Tables {
 fn kafka_plan(names: &[&str], changes: &str) -> (Verdict, Answer) {
     let tables = kafka(names);
     let planner = KafkaPlanner::new(&tables, &json::parse(changes).unwrap()).unwrap();
-    let planned = planner
-        .answered_rollout(&PlanOptions::default(), false, &|| ())
-        .unwrap();
+    let planned = planner.answered_rollout(&PlanOptions::default(), false, &|| ()).unwrap();
     (planned.rollout.verdict, planned.answer)
 }
 
@@ -97,11 +91,9 @@ fn missing_data_is_never_a_go_and_does_not_hide_an_outage() {
         .unwrap();
     of_broker.kind = registry::BROKER_STOPPED_COMMITTING;
     frozen.problems.push(of_broker);
-    for (start, reason) in [
-        (partial, "Use the whole volume"),
-        (untimed, "times"),
-        (frozen, "may be frozen"),
-    ] {
+    for (start, reason) in
+        [(partial, "Use the whole volume"), (untimed, "times"), (frozen, "may be frozen")]
+    {
         assert_decides(&restart(&start, 1, &[]), Decision::Unknown, reason);
         assert_decides(&restart(&start, 5, &[]), Decision::NoGo, "cannot commit");
     }
@@ -109,19 +101,13 @@ fn missing_data_is_never_a_go_and_does_not_hide_an_outage() {
 
 #[test]
 fn a_kafka_restart_is_decided_by_its_offsets_partitions() {
-    let (all, topic) = (
-        ["healthy/offsets-topic", "healthy/list-state-type"],
-        ["healthy/offsets-topic"],
-    );
+    let (all, topic) =
+        (["healthy/offsets-topic", "healthy/list-state-type"], ["healthy/offsets-topic"]);
     let (single, pairs) = (r#"{"restart":"all"}"#, r#"{"restart":"all","batch":2}"#);
     assert_decides(&kafka_plan(&all, single), Decision::Go, "Every group");
     assert_decides(&kafka_plan(&all, pairs), Decision::NoGo, "12 of 12 groups");
     assert_decides(&kafka_plan(&topic, single), Decision::Unknown, "--list");
-    assert_decides(
-        &kafka_plan(&topic, pairs),
-        Decision::NoGo,
-        "offsets partitions",
-    );
+    assert_decides(&kafka_plan(&topic, pairs), Decision::NoGo, "offsets partitions");
 }
 
 #[test]
@@ -165,61 +151,35 @@ fn a_go_is_not_plain_while_a_broker_is_down() {
         how: ShutdownMode::Crash,
         batch: 1.try_into().unwrap(),
     };
-    let changes = [
-        Change::Down {
-            down: "kaas-1".into(),
-        },
-        restart,
-    ];
-    let verdict = plan(&start("healthy"), &changes, &PlanOptions::default())
-        .unwrap()
-        .verdict;
+    let changes = [Change::Down { down: "kaas-1".into() }, restart];
+    let verdict = plan(&start("healthy"), &changes, &PlanOptions::default()).unwrap().verdict;
     assert_eq!(verdict.decision, Some(Decision::Go));
 }
 
 fn answer(name: &str, ignored: &str) -> Answer {
     let (volume, mut ignore) = (volume(name), Ignore::parse([ignored]).unwrap());
-    let report = LazyReport::of_copy(
-        &volume,
-        &Default::default(),
-        Options::default(),
-        &mut ignore,
-    );
+    let report = LazyReport::of_copy(&volume, &Default::default(), Options::default(), &mut ignore);
     report.draft(&volume, None).finish().answer
 }
 
 #[test]
 fn an_answer_names_its_groups_and_has_one_remedy_for_all() {
     let both = answer("messy", "");
-    assert_eq!(
-        both.conclusion.text(),
-        r#"No coordinator for "roaster-ctl" and "till-audit""#
-    );
+    assert_eq!(both.conclusion.text(), r#"No coordinator for "roaster-ctl" and "till-audit""#);
     let reason = both.reason.unwrap().text();
     assert!(
         reason.contains("kaas-3")
             && reason.contains("kaas-7")
             && !reason.contains("assignment.json:")
     );
-    assert_eq!(
-        both.notes[0].text(),
-        "Finding: entry-names-dead-broker at assignment.json:1:1745."
-    );
+    assert_eq!(both.notes[0].text(), "Finding: entry-names-dead-broker at assignment.json:1:1745.");
     let main = (both.steps.iter()).filter(|step| step.heading == both.steps[0].heading);
     assert_eq!(
         Vec::from_iter(main.filter_map(|step| step.command.clone())),
-        [
-            Command::Copy(System::Kaas),
-            Command::Recompute,
-            Command::Check
-        ]
+        [Command::Copy(System::Kaas), Command::Recompute, Command::Check]
     );
     let facts = both.harms.iter().flat_map(|harm| &harm.facts);
-    assert!(
-        Vec::from_iter(facts.map(|fact| fact.text()))
-            .concat()
-            .contains(r#""shift-pay""#)
-    );
+    assert!(Vec::from_iter(facts.map(|fact| fact.text())).concat().contains(r#""shift-pay""#));
     assert!(both.steps[3].prose().text().contains("producer_ids/kaas-3"));
 
     let files = answer("messy", "code=entry-*\ncode=fence-*");
@@ -292,10 +252,7 @@ fn a_forced_recompute_names_the_working_groups_that_move() {
     // One is pinned twice, and the other to a draining broker. An ignored group moves too.
     for ignored in ["", "code=entry-names-unknown-broker", "code=entry-names-d*"] {
         let text = recompute_step(&answer("messy", ignored));
-        assert!(
-            text.ends_with(r#"also moves "bean-import", "roaster-alarm"."#),
-            "{text}"
-        );
+        assert!(text.ends_with(r#"also moves "bean-import", "roaster-alarm"."#), "{text}");
     }
 }
 
@@ -303,14 +260,10 @@ fn a_forced_recompute_names_the_working_groups_that_move() {
 fn a_single_finding_names_the_working_groups_that_move() {
     let volume = volume("messy");
     let report = LazyReport::of(&volume, Options::default());
-    let mut found = report
-        .problems(&volume)
-        .filter(|one| one.kind.name == "entry-names-unknown-broker");
+    let mut found =
+        report.problems(&volume).filter(|one| one.kind.name == "entry-names-unknown-broker");
     let steps = RecomputeForecast::of(&volume, &report).steps(&found.next().unwrap());
-    assert!(
-        steps[2].prose().text().contains("roaster-alarm"),
-        "{steps:?}"
-    );
+    assert!(steps[2].prose().text().contains("roaster-alarm"), "{steps:?}");
 }
 
 #[test]
@@ -355,10 +308,7 @@ fn a_headline_about_transactions_or_producers_states_the_effect() {
         ("producer-id-shared", "lose records"),
         ("fences-refused", "duplicate records"),
     ] {
-        let others = kinds
-            .iter()
-            .map(|one| one.kind.name)
-            .filter(|other| *other != code);
+        let others = kinds.iter().map(|one| one.kind.name).filter(|other| *other != code);
         let ignored = Vec::from_iter(others.map(|other| format!("code={other}")));
         let headline = answer("messy", &ignored.join("\n")).conclusion.text();
         assert!(headline.contains(effect), "{code}: {headline}");
@@ -370,8 +320,5 @@ fn a_headline_does_not_claim_a_coordinator_for_ignored_groups() {
     let kinds = LazyReport::of(&volume("messy"), Options::default()).findings_by_kind(0);
     let all = Vec::from_iter(kinds.iter().map(|one| format!("code={}", one.kind.name)));
     let headline = answer("messy", &all.join("\n")).conclusion.text();
-    assert!(
-        headline.starts_with("Degraded") && !headline.contains("coordinator"),
-        "{headline}"
-    );
+    assert!(headline.starts_with("Degraded") && !headline.contains("coordinator"), "{headline}");
 }

@@ -14,30 +14,21 @@ pub fn compared(options: &str) -> DeploymentComparison {
     let messages = comparison.warnings.iter().chain(&comparison.assumptions);
     for message in messages.chain([&comparison.headline]) {
         let (english, chinese) = (message.text(), message.text_in(Locale::Chinese));
-        assert!(
-            english != chinese && !(english + &chinese).contains('{'),
-            "{message:?}"
-        );
+        assert!(english != chinese && !(english + &chinese).contains('{'), "{message:?}");
     }
     comparison
 }
 
 /// The protocols of the best runs. It is empty if none is clearly best.
 pub fn winners(comparison: &DeploymentComparison) -> Vec<&'static str> {
-    comparison
-        .best_outcomes()
-        .iter()
-        .map(|outcome| outcome.protocol.as_str())
-        .collect()
+    comparison.best_outcomes().iter().map(|outcome| outcome.protocol.as_str()).collect()
 }
 
 #[test]
 fn only_the_eager_protocol_revokes_partitions_that_stay() {
     let outcomes = compared(r#"{"consumers": 3, "partitions": 6}"#).outcomes;
-    let counts: Vec<_> = outcomes
-        .iter()
-        .map(|outcome| (outcome.rebalances, outcome.revoked))
-        .collect();
+    let counts: Vec<_> =
+        outcomes.iter().map(|outcome| (outcome.rebalances, outcome.revoked)).collect();
     // Per restart, eager revokes the survivors' 4 partitions and then all 6. The others revoke the
     // 2 that the restarted consumer gets, for which cooperative needs one more rebalance.
     assert_eq!(counts, [(6, 30), (9, 6), (6, 6)]);
@@ -51,11 +42,7 @@ fn only_the_eager_protocol_revokes_partitions_that_stay() {
 /// Under the consumer protocol, a new assignment waits in `poll` for `retry.backoff.ms`: once for the
 /// auto-commit, and once for the listener.
 fn assignment_wait_ms(outcome: &Outcome) -> u64 {
-    if outcome.protocol.as_str() == "consumer" {
-        200
-    } else {
-        0
-    }
+    if outcome.protocol.as_str() == "consumer" { 200 } else { 0 }
 }
 
 #[test]
@@ -63,38 +50,21 @@ fn static_members_cost_exactly_their_downtime() {
     let comparison = compared(r#"{"staticMembers": true, "downtimeMs": 7000}"#);
     for outcome in &comparison.outcomes {
         let gap_ms = 7000 + assignment_wait_ms(outcome);
-        assert_eq!(
-            (outcome.unconsumed_ms, outcome.worst_partition_ms),
-            (24 * gap_ms, gap_ms)
-        );
-        assert_eq!(
-            (outcome.rebalances, outcome.revoked, outcome.moved),
-            (0, 0, 0)
-        );
+        assert_eq!((outcome.unconsumed_ms, outcome.worst_partition_ms), (24 * gap_ms, gap_ms));
+        assert_eq!((outcome.rebalances, outcome.revoked, outcome.moved), (0, 0, 0));
     }
-    assert!(
-        comparison
-            .headline
-            .text()
-            .starts_with("No protocol is clearly best")
-    );
+    assert!(comparison.headline.text().starts_with("No protocol is clearly best"));
 }
 
 #[test]
 fn a_protocol_that_fails_is_reported_and_never_recommended() {
     for (options, error) in [
-        (
-            r#"{"staticMembers": true, "kill": true}"#,
-            "UNRELEASED_INSTANCE_ID",
-        ),
+        (r#"{"staticMembers": true, "kill": true}"#, "UNRELEASED_INSTANCE_ID"),
         (r#"{"flavor": "kaas"}"#, "UNSUPPORTED_VERSION"),
     ] {
         let comparison = compared(options);
-        let results: Vec<_> = comparison
-            .outcomes
-            .iter()
-            .map(|outcome| (outcome.recovered, outcome.error))
-            .collect();
+        let results: Vec<_> =
+            comparison.outcomes.iter().map(|outcome| (outcome.recovered, outcome.error)).collect();
         assert_eq!(results, [(true, None), (true, None), (false, Some(error))]);
         assert!(comparison.warnings[0].text().contains(error));
         assert!(!winners(&comparison).contains(&"consumer"));
@@ -118,26 +88,13 @@ fn invalid_and_oversized_deployments_are_refused() {
     for (options, path) in [
         (r#"{"consumers": 0}"#, "$.consumers"),
         (r#"{"kill": 1}"#, "$.kill"),
-        (
-            r#"{"sessionTimeoutMs": 6000, "heartbeatIntervalMs": 6000}"#,
-            "$.heartbeatIntervalMs",
-        ),
+        (r#"{"sessionTimeoutMs": 6000, "heartbeatIntervalMs": 6000}"#, "$.heartbeatIntervalMs"),
         (r#"{"pods": 1}"#, "$.pods"),
     ] {
-        assert_eq!(
-            parse_deployment(options).unwrap_err().problems[0]
-                .path
-                .as_deref(),
-            Some(path)
-        );
+        assert_eq!(parse_deployment(options).unwrap_err().problems[0].path.as_deref(), Some(path));
     }
     let long = parse_deployment(r#"{"consumers": 100, "pauseMs": 600000}"#).unwrap();
-    assert!(
-        compare(&long)
-            .unwrap_err()
-            .to_string()
-            .contains("heartbeats")
-    );
+    assert!(compare(&long).unwrap_err().to_string().contains("heartbeats"));
 }
 
 /// Two real Java 4.4.0 consumers with 8 s of work per poll and a session timeout of 6 s took
@@ -176,13 +133,7 @@ fn a_batch_restarts_together_and_a_surge_starts_first() {
         let first = outcome.restarts()[0].start.min(outcome.restarts()[0].stop);
         let restarts = outcome.restarts().iter().take(2);
         restarts
-            .map(|restart| {
-                (
-                    restart.new.clone(),
-                    restart.stop - first,
-                    restart.start - first,
-                )
-            })
+            .map(|restart| (restart.new.clone(), restart.stop - first, restart.start - first))
             .collect::<Vec<_>>()
     };
     assert_eq!(
@@ -202,25 +153,14 @@ fn the_better_membership_depends_on_how_consumers_restart() {
         (r#""downtimeMs": 3500"#, None),
         (r#""downtimeMs": 30000"#, Some(false)),
     ] {
-        let comparison = compared(&format!(
-            r#"{{"compareStatic": true, "consumers": 3, {options}}}"#
-        ));
-        let memberships: Vec<_> = comparison
-            .outcomes
-            .iter()
-            .map(|outcome| outcome.static_members)
-            .collect();
+        let comparison =
+            compared(&format!(r#"{{"compareStatic": true, "consumers": 3, {options}}}"#));
+        let memberships: Vec<_> =
+            comparison.outcomes.iter().map(|outcome| outcome.static_members).collect();
         assert_eq!(memberships, [false, false, false, true, true, true]);
         let best = comparison.best_outcomes();
-        let has = |is_static| {
-            best.iter()
-                .any(|outcome| outcome.static_members == is_static)
-        };
-        assert_eq!(
-            (has(true) != has(false)).then(|| has(true)),
-            is_static_best,
-            "{options}"
-        );
+        let has = |is_static| best.iter().any(|outcome| outcome.static_members == is_static);
+        assert_eq!((has(true) != has(false)).then(|| has(true)), is_static_best, "{options}");
     }
 }
 
@@ -228,10 +168,7 @@ fn the_better_membership_depends_on_how_consumers_restart() {
 fn a_listener_adds_its_time_to_the_downtime_of_static_members() {
     for outcome in compared(r#"{"staticMembers": true, "assignMs": 250}"#).outcomes {
         let gap_ms = 10_000 + 1_000 + assignment_wait_ms(&outcome);
-        assert_eq!(
-            [outcome.min_unconsumed_ms, outcome.max_unconsumed_ms],
-            [24 * gap_ms; 2]
-        );
+        assert_eq!([outcome.min_unconsumed_ms, outcome.max_unconsumed_ms], [24 * gap_ms; 2]);
     }
 }
 
@@ -247,12 +184,7 @@ fn slow_revocation_delays_the_next_owner_under_every_protocol() {
 fn the_best_protocol_lies_wholly_below_those_that_are_not_named() {
     const RULE: &str = "a named protocol lies below the others";
     let tally = Tally::new(&[RULE]);
-    for options in [
-        "{}",
-        r#"{"assignMs": 50}"#,
-        r#"{"assignMs": 100}"#,
-        r#"{"assignMs": 500}"#,
-    ] {
+    for options in ["{}", r#"{"assignMs": 50}"#, r#"{"assignMs": 100}"#, r#"{"assignMs": 500}"#] {
         let comparison = compared(options);
         let (winners, headline) = (winners(&comparison), comparison.headline.text());
         let (named, others): (Vec<_>, Vec<_>) = comparison
@@ -261,9 +193,7 @@ fn the_best_protocol_lies_wholly_below_those_that_are_not_named() {
             .partition(|outcome| winners.contains(&outcome.protocol.as_str()));
         for outcome in &named {
             assert!(
-                headline
-                    .replace("KIP-848", "consumer")
-                    .contains(outcome.protocol.as_str()),
+                headline.replace("KIP-848", "consumer").contains(outcome.protocol.as_str()),
                 "{headline}"
             );
         }
@@ -281,10 +211,7 @@ fn a_listener_that_outlasts_the_poll_interval_never_recovers() {
     let comparison = compared(r#"{"consumers": 1, "assignMs": 1000, "maxPollIntervalMs": 10000}"#);
     assert_eq!(comparison.warnings.len(), 3);
     assert!(
-        comparison
-            .warnings
-            .iter()
-            .all(|warning| warning.text().contains("max.poll.interval.ms"))
+        comparison.warnings.iter().all(|warning| warning.text().contains("max.poll.interval.ms"))
     );
 }
 
@@ -294,30 +221,16 @@ fn the_ranking_really_turns_around_the_named_time() {
         let comparison = compared(&format!("{{{options}}}"));
         let turn = comparison.turn.unwrap();
         assert_eq!(turn.below.as_str(), "eager");
-        assert!(
-            comparison
-                .headline
-                .text()
-                .contains(&format!("about {} ms", turn.assign_ms))
-        );
+        assert!(comparison.headline.text().contains(&format!("about {} ms", turn.assign_ms)));
         let lead = |assign_ms: u32| {
             let other = compared(&format!(r#"{{{options}, "assignMs": {assign_ms}}}"#));
             assert_eq!(other.turn, Some(turn));
             let median = |protocol| {
-                other
-                    .outcomes
-                    .iter()
-                    .find(|own| own.protocol == protocol)
-                    .unwrap()
-                    .unconsumed_ms
+                other.outcomes.iter().find(|own| own.protocol == protocol).unwrap().unconsumed_ms
             };
             median(turn.below) < median(turn.above)
         };
-        assert_eq!(
-            [lead(turn.assign_ms / 2), lead(turn.assign_ms * 2)],
-            [true, false],
-            "{turn:?}"
-        );
+        assert_eq!([lead(turn.assign_ms / 2), lead(turn.assign_ms * 2)], [true, false], "{turn:?}");
     }
 }
 
@@ -367,10 +280,8 @@ fn the_answer_names_the_worst_and_the_best_protocol_and_why() {
             &[],
         ),
     ] {
-        let answer = compared(&format!(
-            r#"{{"consumers": 3, "partitions": 6, {options}}}"#
-        ))
-        .answer();
+        let answer =
+            compared(&format!(r#"{{"consumers": 3, "partitions": 6, {options}}}"#)).answer();
         let id = |message: &Message| message.key.id.trim_start_matches("deployment-");
         assert_eq!(answer.conclusion.text(), conclusion);
         let why = answer.reason.as_ref().unwrap().text();
@@ -393,15 +304,9 @@ fn a_static_member_that_restarts_in_kaas_waits_for_its_old_session() {
 #[test]
 fn only_cooperative_members_repeat_records_unless_they_are_killed() {
     let repeats = |options: &str| {
-        let outcomes = compared(&format!(
-            r#"{{"consumers": 3, "partitions": 6, {options}}}"#
-        ))
-        .outcomes;
-        Vec::from_iter(
-            outcomes
-                .iter()
-                .map(|own| own.repeated_records().unwrap() > 0),
-        )
+        let outcomes =
+            compared(&format!(r#"{{"consumers": 3, "partitions": 6, {options}}}"#)).outcomes;
+        Vec::from_iter(outcomes.iter().map(|own| own.repeated_records().unwrap() > 0))
     };
     assert_eq!(repeats(r#""kill": false"#), [false, true, false]);
     assert_eq!(repeats(r#""kill": true"#), [true; 3]);
@@ -411,10 +316,7 @@ fn only_cooperative_members_repeat_records_unless_they_are_killed() {
 fn repeats_that_were_not_simulated_are_not_zero() {
     let repeats = |options| row(&compared(options), "cost-repeated");
     assert_eq!(repeats(r#"{"consumers": 1, "producedPerSecond": 0}"#), None);
-    assert_eq!(
-        repeats(r#"{"consumers": 1, "flavor": "kaas"}"#).unwrap(),
-        ["0", "0", "failed"]
-    );
+    assert_eq!(repeats(r#"{"consumers": 1, "flavor": "kaas"}"#).unwrap(), ["0", "0", "failed"]);
     let large = r#"{"consumers": 1, "partitions": 700, "sessionTimeoutMs": 1800000, "heartbeatIntervalMs": 60000, "pollMs": 0}"#;
     assert_eq!(repeats(large).unwrap(), ["unknown"; 3]);
 }
@@ -422,10 +324,7 @@ fn repeats_that_were_not_simulated_are_not_zero() {
 #[test]
 fn the_longest_pause_of_static_members_is_their_downtime() {
     let comparison = compared(r#"{"consumers": 2, "staticMembers": true, "downtimeMs": 7000}"#);
-    assert_eq!(
-        row(&comparison, "cost-longest-pause").unwrap(),
-        ["7.0 s", "7.0 s", "7.2 s"]
-    );
+    assert_eq!(row(&comparison, "cost-longest-pause").unwrap(), ["7.0 s", "7.0 s", "7.2 s"]);
 }
 
 #[test]
@@ -435,10 +334,8 @@ fn manual_commits_fail_only_if_a_cooperative_group_rebalances() {
         (r#""manualCommits": true, "staticMembers": true"#, false),
         (r#""manualCommits": false"#, false),
     ] {
-        let answer = compared(&format!(
-            r#"{{"consumers": 2, "partitions": 2, {options}}}"#
-        ))
-        .answer();
+        let answer =
+            compared(&format!(r#"{{"consumers": 2, "partitions": 2, {options}}}"#)).answer();
         let mut limits = answer.limits.iter();
         assert_eq!(
             limits.any(|limit| limit.text().contains("manual commits fail")),
@@ -451,10 +348,7 @@ fn manual_commits_fail_only_if_a_cooperative_group_rebalances() {
 #[test]
 fn a_winner_that_loses_with_the_opposite_batches_is_named_with_that_condition() {
     let answer = |more: &str| {
-        compared(&format!(
-            r#"{{"pollMs": 2500, "manualCommits": true, {more}}}"#
-        ))
-        .answer()
+        compared(&format!(r#"{{"pollMs": 2500, "manualCommits": true, {more}}}"#)).answer()
     };
     let varying = answer(r#""assignMs": 50"#);
     assert_eq!(
@@ -462,17 +356,9 @@ fn a_winner_that_loses_with_the_opposite_batches_is_named_with_that_condition() 
         "The average partition pauses least under KIP-848 (9.7 s) if batches vary by 30 %, and under eager if all batches take the same time"
     );
     assert!(varying.reason.unwrap().text().ends_with("poll in step."));
-    let equal = answer(r#""assignMs": 0, "pollVariationPercent": 0"#)
-        .conclusion
-        .text();
-    assert!(
-        equal.ends_with("same time, and under KIP-848 if batches vary by 30 %"),
-        "{equal}"
-    );
-    assert_eq!(
-        answer(r#""assignMs": 150"#).conclusion.key.id,
-        "deployment-answer"
-    );
+    let equal = answer(r#""assignMs": 0, "pollVariationPercent": 0"#).conclusion.text();
+    assert!(equal.ends_with("same time, and under KIP-848 if batches vary by 30 %"), "{equal}");
+    assert_eq!(answer(r#""assignMs": 150"#).conclusion.key.id, "deployment-answer");
 }
 
 #[test]
@@ -511,9 +397,6 @@ fn ending_a_quiet_run_early_leaves_out_no_unconsumed_time() {
             &Uninterrupted,
         ))
         .unwrap();
-        assert_eq!(
-            after.impact_since(&before).unconsumed_ms,
-            outcome.unconsumed_ms
-        );
+        assert_eq!(after.impact_since(&before).unconsumed_ms, outcome.unconsumed_ms);
     }
 }

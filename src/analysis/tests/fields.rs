@@ -5,9 +5,7 @@ use orrery_input::copy::Source;
 use orrery_model::base::messages::Locale;
 
 fn entered<const N: usize>(values: [(Variable, &str); N]) -> Entered {
-    values
-        .map(|(variable, value)| (variable, value.to_owned()))
-        .into()
+    values.map(|(variable, value)| (variable, value.to_owned())).into()
 }
 
 #[test]
@@ -19,16 +17,10 @@ fn an_entered_value_replaces_that_of_the_copy_and_an_emptied_field_leaves_the_va
         state_directory: "/cluster".into(),
         stateful_set: Some("brokers".into()),
     };
-    let target = Target {
-        source: Some(source),
-        ..Target::default()
-    };
+    let target = Target { source: Some(source), ..Target::default() };
     for (values, expected) in [
         (entered([]), "kubectl -n kafka describe pod brokers-1"),
-        (
-            entered([(Variable::Release, "test")]),
-            "kubectl -n kafka describe pod test-kaas-1",
-        ),
+        (entered([(Variable::Release, "test")]), "kubectl -n kafka describe pod test-kaas-1"),
         (
             entered([(Variable::Release, ""), (Variable::Namespace, "")]),
             r#"kubectl describe pod "${RELEASE:?}-kaas-1""#,

@@ -34,21 +34,12 @@ fn an_added_partition_loses_what_arrives_until_it_is_assigned() {
     let grow = json!({"at": 20_000, "cluster": "addPartitions", "topic": "t", "partitions": 3});
     for flavor in ["kafka", "kaas"] {
         let skipped = |reset: &str, end| {
-            let steps = [
-                start(0, "a", json!({"autoOffsetReset": reset})),
-                grow.clone(),
-            ];
+            let steps = [start(0, "a", json!({"autoOffsetReset": reset})), grow.clone()];
             harm(flavor, &steps, end).skipped_records.unwrap()
         };
         // The leader's metadata expires at 60 s. Before that, the records are already sure to be lost.
-        assert_eq!(
-            [skipped("latest", 50_000), skipped("latest", 90_000)],
-            [300, 400]
-        );
-        assert_eq!(
-            [skipped("earliest", 50_000), skipped("earliest", 90_000)],
-            [0, 0]
-        );
+        assert_eq!([skipped("latest", 50_000), skipped("latest", 90_000)], [300, 400]);
+        assert_eq!([skipped("earliest", 50_000), skipped("earliest", 90_000)], [0, 0]);
     }
 }
 
@@ -57,26 +48,11 @@ fn only_a_partition_that_is_created_for_a_running_group_must_be_read_whole() {
     let create = json!({"at": 20_000, "cluster": "createTopic", "topic": "u", "partitions": 1});
     let skipped = |steps: &[Value]| harm("kafka", steps, 90_000).skipped_records.unwrap();
     let pattern = json!({"at": 30_000, "client": "subscribe", "id": "a", "regex": "t|u"});
-    assert_eq!(
-        skipped(&[start(0, "a", json!({})), create.clone(), pattern]),
-        0
-    );
+    assert_eq!(skipped(&[start(0, "a", json!({})), create.clone(), pattern]), 0);
     let subscribe = json!({"at": 30_000, "client": "subscribe", "id": "a", "topics": ["t", "u"]});
-    assert_eq!(
-        skipped(&[create.clone(), start(30_000, "a", json!({"topics": ["u"]}))]),
-        0
-    );
-    assert_eq!(
-        skipped(&[start(0, "a", json!({})), create.clone(), subscribe]),
-        0
-    );
-    assert_eq!(
-        skipped(&[
-            start(0, "a", json!({"topics": null, "regex": "t|u"})),
-            create
-        ]),
-        400
-    );
+    assert_eq!(skipped(&[create.clone(), start(30_000, "a", json!({"topics": ["u"]}))]), 0);
+    assert_eq!(skipped(&[start(0, "a", json!({})), create.clone(), subscribe]), 0);
+    assert_eq!(skipped(&[start(0, "a", json!({"topics": null, "regex": "t|u"})), create]), 400);
 }
 
 #[test]
@@ -86,12 +62,9 @@ fn a_recreated_topic_repeats_nothing_and_skips_only_its_first_seconds() {
         json!({"assignor": "cooperative-sticky"}),
         json!({"groupProtocol": "consumer"}),
     ] {
-        for (reset, gap_ms) in [
-            ("earliest", 0),
-            ("earliest", 7_000),
-            ("latest", 0),
-            ("latest", 7_000),
-        ] {
+        for (reset, gap_ms) in
+            [("earliest", 0), ("earliest", 7_000), ("latest", 0), ("latest", 7_000)]
+        {
             let mut settings = protocol.clone();
             settings["autoOffsetReset"] = reset.into();
             let steps = [
@@ -103,10 +76,7 @@ fn a_recreated_topic_repeats_nothing_and_skips_only_its_first_seconds() {
             let most = if reset == "latest" { 100 } else { 0 };
             let case = format!("{protocol} {reset} {gap_ms}: {harm:?}");
             assert_eq!(harm.repeated_records, Some(0), "{case}");
-            assert!(
-                harm.skipped_records.unwrap() <= most && harm.unconsumed_ms < 10_000,
-                "{case}"
-            );
+            assert!(harm.skipped_records.unwrap() <= most && harm.unconsumed_ms < 10_000, "{case}");
         }
     }
 }
@@ -119,16 +89,10 @@ fn a_lone_kip_848_consumer_commits_after_a_batch_that_is_slightly_too_long() {
             "groupProtocol": protocol, "pollMs": poll_ms, "pollsWhenIdle": true,
             "maxPollIntervalMs": 10_000, "metadataMaxAgeMs": 300_000, "autoOffsetReset": "earliest",
         });
-        harm("kafka", &[start(3_800, "a", settings)], 110_000)
-            .repeated_records
-            .unwrap()
-            > 0
+        harm("kafka", &[start(3_800, "a", settings)], 110_000).repeated_records.unwrap() > 0
     };
     let batches = [11_000, 12_000, 14_000, 18_000];
-    assert_eq!(
-        batches.map(|ms| repeats("consumer", ms)),
-        [false, false, false, true]
-    );
+    assert_eq!(batches.map(|ms| repeats("consumer", ms)), [false, false, false, true]);
     assert!(repeats("classic", 12_000));
 }
 
@@ -138,16 +102,10 @@ fn a_busy_kip_848_consumer_leaves_if_two_batches_exceed_its_poll_interval() {
     let leaves = |protocol: &str, poll_ms: u64| {
         let settings = json!({"groupProtocol": protocol, "pollMs": poll_ms, "pollsWhenIdle": true, "maxPollIntervalMs": 10_000});
         let playback = played("kafka", &[start(3_800, "a", settings)], 80_000);
-        playback
-            .events()
-            .iter()
-            .any(|event| event.what == EventKind::ClientLeft)
+        playback.events().iter().any(|event| event.what == EventKind::ClientLeft)
     };
     let batches = [4_500, 6_000, 7_000, 9_000];
-    assert_eq!(
-        batches.map(|ms| leaves("consumer", ms)),
-        [false, true, true, true]
-    );
+    assert_eq!(batches.map(|ms| leaves("consumer", ms)), [false, true, true, true]);
     assert!(!leaves("classic", 9_000));
 }
 
@@ -156,10 +114,7 @@ fn only_the_crash_of_a_kip_848_consumer_with_auto_commit_puts_its_batch_at_risk(
     let at_risk = |protocol: &str, commit_ms: Value, end: &str| {
         let settings =
             json!({"groupProtocol": protocol, "pollMs": 900, "autoCommitIntervalMs": commit_ms});
-        let steps = [
-            start(0, "a", settings),
-            json!({"at": 20_000, "client": end, "id": "a"}),
-        ];
+        let steps = [start(0, "a", settings), json!({"at": 20_000, "client": end, "id": "a"})];
         harm("kafka", &steps, 30_000).records_at_risk.unwrap()
     };
     assert_eq!(at_risk("consumer", 5_000.into(), "crash"), 18);
@@ -171,11 +126,8 @@ fn only_the_crash_of_a_kip_848_consumer_with_auto_commit_puts_its_batch_at_risk(
 #[test]
 fn a_replay_has_the_same_varying_batches() {
     let varying = json!({"pollMs": 900, "pollVariationPercent": 30});
-    let playback = played(
-        "kafka",
-        &[start(0, "a", varying.clone()), start(9_000, "b", varying)],
-        30_000,
-    );
+    let playback =
+        played("kafka", &[start(0, "a", varying.clone()), start(9_000, "b", varying)], 30_000);
     for (frames, frame) in (1..playback.len()).zip(playback.frames()) {
         assert_eq!(playback.state_at(frames).now(), frame.at);
     }

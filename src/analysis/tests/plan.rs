@@ -21,18 +21,12 @@ fn after_a_drained_broker_returns_it_coordinates_only_its_hash_tier_groups() {
     };
     let plan = planned(&[restart], Rules::default());
     assert_eq!(plan.groups, 30);
-    assert_eq!(
-        loads(&plan.load),
-        [("kaas-0", 20), ("kaas-1", 0), ("kaas-2", 10)]
-    );
+    assert_eq!(loads(&plan.load), [("kaas-0", 20), ("kaas-1", 0), ("kaas-2", 10)]);
     // kaas-1 is already draining, so this step moves nothing.
     assert_eq!(plan.steps[0].moved, []);
     let back = &plan.steps[1];
     assert_eq!(ids(&back.moved), ["gdpr-erase", "load-test-7"]);
-    assert_eq!(
-        loads(&back.load),
-        [("kaas-0", 20), ("kaas-1", 2), ("kaas-2", 8)]
-    );
+    assert_eq!(loads(&back.load), [("kaas-0", 20), ("kaas-1", 2), ("kaas-2", 8)]);
 }
 
 #[test]
@@ -45,11 +39,7 @@ fn last_duplicate_broker_record_decides_health() {
     };
     let assignment = Assignment {
         controller: "b".to_owned(),
-        brokers: vec![
-            row("a", Health::Dead),
-            row("a", Health::Alive),
-            row("b", Health::Alive),
-        ],
+        brokers: vec![row("a", Health::Dead), row("a", Health::Alive), row("b", Health::Alive)],
         ..Assignment::default()
     };
     let all = Change::Restart {
@@ -57,13 +47,7 @@ fn last_duplicate_broker_record_decides_health() {
         how: ShutdownMode::Crash,
         batch: NonZeroU32::MIN,
     };
-    let plan = plan(
-        &PlanStart::new(assignment, []),
-        &[all],
-        &PlanOptions::default(),
-    )
-    .unwrap()
-    .plan;
+    let plan = plan(&PlanStart::new(assignment, []), &[all], &PlanOptions::default()).unwrap().plan;
     let steps: Vec<String> = plan.steps.iter().map(|step| step.action.text()).collect();
     assert_eq!(steps, ["b stops", "b starts", "a stops", "a starts"]);
 }
@@ -75,29 +59,17 @@ fn draining_kaas_0_next_sends_12_groups_to_kaas_1_and_8_home_to_kaas_2() {
         how: ShutdownMode::Drain,
         batch: NonZeroU32::MIN,
     };
-    let plan = planned(
-        &[
-            restart,
-            Change::Drain {
-                drain: "kaas-0".into(),
-            },
-        ],
-        Rules::default(),
-    );
+    let plan = planned(&[restart, Change::Drain { drain: "kaas-0".into() }], Rules::default());
     let mut to: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
     for moved in &plan.steps[2].moved {
         assert_eq!(moved.from.as_deref(), Some("kaas-0"));
         let reason = moved.reason.text();
         let picked = "kaas-0 is draining; the group is pinned to its ";
         assert!(reason.starts_with(picked), "{reason}");
-        to.entry(moved.to.as_deref().unwrap())
-            .or_default()
-            .push(&moved.group_id);
+        to.entry(moved.to.as_deref().unwrap()).or_default().push(&moved.group_id);
     }
     assert_eq!(
-        to.iter()
-            .map(|(to, ids)| (*to, ids.len()))
-            .collect::<Vec<_>>(),
+        to.iter().map(|(to, ids)| (*to, ids.len())).collect::<Vec<_>>(),
         [("kaas-1", 12), ("kaas-2", 8)]
     );
     let home: BTreeSet<&str> = [
@@ -126,18 +98,10 @@ fn brokers_of_a_round_restart_together() {
     let steps: Vec<_> = plan.steps.iter().map(|step| step.action.text()).collect();
     assert_eq!(
         steps,
-        [
-            "kaas-0, kaas-1 drain",
-            "kaas-0, kaas-1 start",
-            "kaas-2 drains",
-            "kaas-2 starts"
-        ]
+        ["kaas-0, kaas-1 drain", "kaas-0, kaas-1 start", "kaas-2 drains", "kaas-2 starts"]
     );
     // With only kaas-2 alive, it coordinates all.
-    assert_eq!(
-        loads(&plan.steps[0].load),
-        [("kaas-0", 0), ("kaas-1", 0), ("kaas-2", 30)]
-    );
+    assert_eq!(loads(&plan.steps[0].load), [("kaas-0", 0), ("kaas-1", 0), ("kaas-2", 30)]);
     let cost = plan.cost();
     assert_eq!(cost.moves, plan.moves);
     assert_eq!(cost.fullest, Some(("kaas-2".into(), 30)));
@@ -152,18 +116,12 @@ fn brokers_of_a_round_restart_together() {
 
 #[test]
 fn rule_change_moves_affected_groups() {
-    let rule = Change::Rule {
-        rule: "ownershipCheck",
-        variant: "explicit-everywhere",
-    };
+    let rule = Change::Rule { rule: "ownershipCheck", variant: "explicit-everywhere" };
     let plan = planned(&[rule], Rules::default());
     let [step] = &plan.steps[..] else {
         panic!("one step: {:?}", plan.steps);
     };
-    assert_eq!(
-        step.action.text(),
-        "Rule ownershipCheck becomes explicit-everywhere"
-    );
+    assert_eq!(step.action.text(), "Rule ownershipCheck becomes explicit-everywhere");
     assert_eq!(ids(&step.moved), ["gdpr-erase", "load-test-7"]);
     assert_eq!(step.unserved, 2);
 }
@@ -177,10 +135,7 @@ fn a_crash_moves_a_group_away_and_back_and_a_drain_only_away() {
             batch: NonZeroU32::MIN,
         };
         let plan = planned(&[restart], Rules::default());
-        plan.steps
-            .iter()
-            .map(|step| step.moved.len())
-            .collect::<Vec<_>>()
+        plan.steps.iter().map(|step| step.moved.len()).collect::<Vec<_>>()
     };
     // kaas-2 coordinates 8 pinned groups and 2 as fallback for kaas-1. While it is down only kaas-0
     // is alive. kaas-1 stays down, so the groups of slot 1 return to kaas-2.
@@ -205,14 +160,8 @@ fn alive_count_divisor_causes_more_moves() {
 #[test]
 fn unknown_broker_is_an_error() {
     let (assignment, groups) = volume();
-    let down = [Change::Down {
-        down: "kaas-9".into(),
-    }];
-    let refused = plan(
-        &PlanStart::new(assignment, groups),
-        &down,
-        &PlanOptions::default(),
-    );
+    let down = [Change::Down { down: "kaas-9".into() }];
+    let refused = plan(&PlanStart::new(assignment, groups), &down, &PlanOptions::default());
     assert_eq!(
         refused.unwrap_err().to_string(),
         "Broker \"kaas-9\" is not in the cluster (kaas-0, kaas-1, kaas-2)."
@@ -221,19 +170,12 @@ fn unknown_broker_is_an_error() {
 
 fn planned(changes: &[Change], rules: Rules) -> Plan {
     let (assignment, groups) = volume();
-    let options = PlanOptions {
-        rules,
-        ..PlanOptions::default()
-    };
-    plan(&PlanStart::new(assignment, groups), changes, &options)
-        .unwrap()
-        .plan
+    let options = PlanOptions { rules, ..PlanOptions::default() };
+    plan(&PlanStart::new(assignment, groups), changes, &options).unwrap().plan
 }
 
 fn loads(load: &[orrery_analysis::plan::Load]) -> Vec<(&str, u32)> {
-    load.iter()
-        .map(|load| (&*load.broker, load.entries + load.hash))
-        .collect()
+    load.iter().map(|load| (&*load.broker, load.entries + load.hash)).collect()
 }
 
 fn ids(moved: &[orrery_model::kaas::movement::Move]) -> Vec<&str> {
@@ -248,10 +190,8 @@ fn volume() -> (Assignment, std::collections::BTreeSet<Arc<str>>) {
     for entry in archive.entries().unwrap() {
         let mut entry = entry.unwrap();
         let path = entry.path().unwrap().to_string_lossy().into_owned();
-        let path = path
-            .split_once("__cluster/")
-            .map(|(_, path)| path.to_owned())
-            .unwrap_or_default();
+        let path =
+            path.split_once("__cluster/").map(|(_, path)| path.to_owned()).unwrap_or_default();
         if path == "assignment.json" {
             entry.read_to_string(&mut text).unwrap();
         }

@@ -29,18 +29,14 @@ fn class_plan_equals_per_group_plans() {
     every_seed(150, |seed, print| {
         let mut random = Random::new(seed);
         let (assignment, groups) = volume(&mut random);
-        let changes: Vec<Change> = (0..=random.below(3))
-            .map(|_| change(&mut random, &assignment))
-            .collect();
+        let changes: Vec<Change> =
+            (0..=random.below(3)).map(|_| change(&mut random, &assignment)).collect();
         let active = match random.below(3) {
             0 => Active::Entries,
             1 => Active::All,
             _ => Active::These(groups.iter().step_by(2).cloned().collect()),
         };
-        let mut options = PlanOptions {
-            active,
-            ..PlanOptions::default()
-        };
+        let mut options = PlanOptions { active, ..PlanOptions::default() };
         if random.below(2) == 0 {
             let rule = random.one_of(RULES);
             options.rules.set(rule.id, random.one_of(rule.variants));
@@ -119,13 +115,7 @@ struct Step {
 
 /// Up to six brokers of any health and forty groups, most of them with an entry, some with two.
 fn volume(random: &mut Random) -> (Assignment, BTreeSet<Arc<str>>) {
-    let health = [
-        Health::Alive,
-        Health::Alive,
-        Health::Alive,
-        Health::Draining,
-        Health::Dead,
-    ];
+    let health = [Health::Alive, Health::Alive, Health::Alive, Health::Draining, Health::Dead];
     let rows = 1 + random.below(6);
     let mut row = |at: u64| BrokerRow {
         id: format!("kaas-{at}"),
@@ -163,24 +153,15 @@ fn volume(random: &mut Random) -> (Assignment, BTreeSet<Arc<str>>) {
 
 fn change(random: &mut Random, assignment: &Assignment) -> Change {
     let broker = format!("kaas-{}", random.below(assignment.brokers.len() as u64));
-    let how = random.one_of(&[
-        ShutdownMode::Crash,
-        ShutdownMode::Drain,
-        ShutdownMode::Replace,
-    ]);
+    let how = random.one_of(&[ShutdownMode::Crash, ShutdownMode::Drain, ShutdownMode::Replace]);
     match random.below(7) {
         0 => Change::Down { down: broker },
         1 => Change::Drain { drain: broker },
-        2 => Change::Add {
-            add: format!("kaas-{}", random.below(9)),
-        },
+        2 => Change::Add { add: format!("kaas-{}", random.below(9)) },
         3 => Change::Remove { remove: broker },
         4 => {
             let rule = random.one_of(RULES);
-            Change::Rule {
-                rule: rule.id,
-                variant: random.one_of(rule.variants),
-            }
+            Change::Rule { rule: rule.id, variant: random.one_of(rule.variants) }
         }
         5 => Change::Restart {
             restart: BrokerSelection::These(vec![broker]),

@@ -38,9 +38,7 @@ fn each_snapshot_has_its_listed_findings() {
 fn only_snapshots_with_a_fault_have_errors_or_warnings() {
     let snapshots = snapshots();
     assert_eq!(snapshots.len(), 30);
-    let found = snapshots
-        .keys()
-        .map(|name| (name.as_str(), problems(&report(name))));
+    let found = snapshots.keys().map(|name| (name.as_str(), problems(&report(name))));
     let found: Vec<_> = found.filter(|(_, codes)| !codes.is_empty()).collect();
     // The same run shows that offsets are lost when the two coordinators differ.
     let offsets_lost = vec!["transaction-group-elsewhere"];
@@ -48,10 +46,7 @@ fn only_snapshots_with_a_fault_have_errors_or_warnings() {
         (FROZEN, vec!["broker-stopped-committing"]),
         (LOST_MARKER, vec!["marker-for-down-broker"]),
         (OPEN_TRANSACTION, offsets_lost.clone()),
-        (
-            "transactions/snapshots/2-timeout-just-passed.tar.gz",
-            offsets_lost,
-        ),
+        ("transactions/snapshots/2-timeout-just-passed.tar.gz", offsets_lost),
     ];
     assert_eq!(found, expected);
 }
@@ -61,11 +56,7 @@ fn coordinators_are_those_that_the_brokers_named() {
     for (name, truth) in snapshots() {
         let view = orrery_analysis::volume::report::view_of(&Volume::read(files(&name))).unwrap();
         for (group, answers) in truth["groups"].as_object().unwrap() {
-            assert_eq!(
-                view.coordinator(group),
-                answers["find"][0].as_str(),
-                "{name}: {group}"
-            );
+            assert_eq!(view.coordinator(group), answers["find"][0].as_str(), "{name}: {group}");
         }
     }
 }
@@ -78,11 +69,7 @@ fn a_frozen_broker_is_found_despite_clock_skew() {
         let found = report.group_findings(&volume, "search");
         assert_eq!(found.len(), 1);
         assert_eq!(found[0].groups, ["billing", "search"]);
-        let command = found[0]
-            .steps()
-            .iter()
-            .find_map(|step| step.command.clone())
-            .unwrap();
+        let command = found[0].steps().iter().find_map(|step| step.command.clone()).unwrap();
         assert_eq!(
             command.text(&Default::default()),
             "kubectl describe pod \"${RELEASE:?}-kaas-1\""
@@ -93,27 +80,18 @@ fn a_frozen_broker_is_found_despite_clock_skew() {
 
 #[test]
 fn groups_that_stopped_separately_or_long_ago_are_only_noted() {
-    for (groups, earlier_ms) in [
-        (&["search"][..], HOUR_MS),
-        (&["search", "billing"], 25 * HOUR_MS),
-    ] {
+    for (groups, earlier_ms) in [(&["search"][..], HOUR_MS), (&["search", "billing"], 25 * HOUR_MS)]
+    {
         let report = shifted(FROZEN, groups, -earlier_ms);
         assert_eq!(report.verdict.status, Status::Inconclusive);
-        assert_eq!(
-            argument(&report, "broker-without-recent-commits", "broker"),
-            "kaas-1"
-        );
+        assert_eq!(argument(&report, "broker-without-recent-commits", "broker"), "kaas-1");
     }
 }
 
 #[test]
 fn a_copy_without_the_original_times_is_not_called_healthy() {
     let copied_at = |time| Some(WallTime::parse(time).unwrap().unix_ms());
-    for time in [
-        None,
-        copied_at("2026-12-25T00:29:27Z"),
-        copied_at("2027-03-01T00:00:00Z"),
-    ] {
+    for time in [None, copied_at("2026-12-25T00:29:27Z"), copied_at("2027-03-01T00:00:00Z")] {
         let report = analyze(&retimed(FROZEN, |_, _| time));
         assert_eq!(report.verdict.status, Status::Incomplete);
         assert_eq!(report.verdict.unchecked[0].key.id, "verdict-no-file-times");
@@ -135,13 +113,7 @@ fn transactions_are_aged_by_the_last_write_or_the_given_time() {
         (Some("2026-12-24T00:00:00Z"), "transaction-ongoing", "3"),
     ] {
         let now = now.and_then(WallTime::parse);
-        let report = analyze_with(
-            &volume,
-            Options {
-                now,
-                ..Options::default()
-            },
-        );
+        let report = analyze_with(&volume, Options { now, ..Options::default() });
         assert_eq!(argument(&report, code, "age"), age);
     }
 }
@@ -149,10 +121,7 @@ fn transactions_are_aged_by_the_last_write_or_the_given_time() {
 #[test]
 fn a_given_slot_count_overrides_the_inferred_one() {
     let with = |slots| {
-        let options = Options {
-            transaction_slots: NonZeroU32::new(slots),
-            now: None,
-        };
+        let options = Options { transaction_slots: NonZeroU32::new(slots), now: None };
         problems(&analyze_with(&Volume::read(files(EIGHT_SLOTS)), options))
     };
     assert_eq!(with(8), [""; 0]);
@@ -174,40 +143,25 @@ fn slot_counts_are_inferred_despite_a_misplaced_entry() {
             File::new(format!("txn_state/slot-{slot}.json"), entries.to_string())
         };
         let report = analyze(&Volume::read(by_slot.into_iter().map(file).collect()));
-        assert_eq!(
-            (report.transaction_slots, report.totals.transactions),
-            (Some(slots), 40)
-        );
-        assert_eq!(
-            problems(&report),
-            ["assignment-missing", "transaction-in-wrong-slot"]
-        );
+        assert_eq!((report.transaction_slots, report.totals.transactions), (Some(slots), 40));
+        assert_eq!(problems(&report), ["assignment-missing", "transaction-in-wrong-slot"]);
     }
 }
 
 #[test]
 fn a_frozen_broker_is_found_if_its_groups_commit_at_different_rates() {
-    assert_eq!(
-        problems(&shifted(FROZEN, &["search"], -45_000)),
-        ["broker-stopped-committing"]
-    );
+    assert_eq!(problems(&shifted(FROZEN, &["search"], -45_000)), ["broker-stopped-committing"]);
 }
 
 #[test]
 fn two_brokers_that_freeze_together_are_both_found() {
-    assert_eq!(
-        problems(&shifted(FROZEN, &["coupons"], -90_000)),
-        ["broker-stopped-committing"; 2]
-    );
+    assert_eq!(problems(&shifted(FROZEN, &["coupons"], -90_000)), ["broker-stopped-committing"; 2]);
 }
 
 #[test]
 fn late_commits_of_a_few_groups_are_no_evidence_of_a_freeze() {
     for groups in [&["nightly-report"][..], &["nightly-report", "orders"]] {
-        assert_eq!(
-            shifted(HEALTHY, groups, 6 * HOUR_MS).verdict.status,
-            Status::Inconclusive
-        );
+        assert_eq!(shifted(HEALTHY, groups, 6 * HOUR_MS).verdict.status, Status::Inconclusive);
     }
 }
 
@@ -224,30 +178,18 @@ fn a_volume_without_recent_writes_is_not_called_healthy() {
 fn the_highest_broker_counts_as_removed_only_after_some_minutes() {
     let name = "rolling-restart-pod-replaced/snapshots/1-kaas-2-down.tar.gz";
     assert_eq!(report(name).verdict.status, Status::Inconclusive);
-    assert_eq!(
-        shifted(name, &["__consumer_offsets"], HOUR_MS)
-            .verdict
-            .status,
-        Status::Healthy
-    );
+    assert_eq!(shifted(name, &["__consumer_offsets"], HOUR_MS).verdict.status, Status::Healthy);
 }
 
 #[test]
 fn only_a_given_slot_count_excuses_a_corrupt_slot_file() {
     let with = |slot: u32, slots| {
         let mut files = files(HEALTHY);
-        let assignment = files
-            .iter()
-            .find(|file| file.path.ends_with("assignment.json"));
-        let path = assignment
-            .unwrap()
-            .path
-            .replace("assignment", &format!("txn_state/slot-{slot}"));
+        let assignment = files.iter().find(|file| file.path.ends_with("assignment.json"));
+        let path =
+            assignment.unwrap().path.replace("assignment", &format!("txn_state/slot-{slot}"));
         files.push(File::new(path, "{".to_owned()));
-        let options = Options {
-            transaction_slots: NonZeroU32::new(slots),
-            now: None,
-        };
+        let options = Options { transaction_slots: NonZeroU32::new(slots), now: None };
         problems(&analyze_with(&Volume::read(files), options))
     };
     assert_eq!(with(77, 0), ["slot-refused"]);
@@ -267,15 +209,10 @@ fn explain_notes_the_idle_group_that_fetches_no_offsets() {
     let volume = Volume::read(files("broker-killed/volume.tar.gz"));
     let notes = |group| {
         Vec::from_iter(
-            orrery_analysis::explain::notes(&volume, group)
-                .iter()
-                .map(|note| note.key.id),
+            orrery_analysis::explain::notes(&volume, group).iter().map(|note| note.key.id),
         )
     };
-    assert_eq!(
-        notes("nightly-report"),
-        ["explain-idle", "explain-offsets-not-loaded"]
-    );
+    assert_eq!(notes("nightly-report"), ["explain-idle", "explain-offsets-not-loaded"]);
     assert_eq!(notes("coupons"), ["explain-offsets-not-loaded"]);
     assert_eq!(notes("cupons"), ["explain-unknown-group"]);
 }
@@ -283,9 +220,7 @@ fn explain_notes_the_idle_group_that_fetches_no_offsets() {
 #[test]
 fn an_excerpt_starts_at_the_entry_of_its_own_group() {
     let files = files("../../snapshots/messy.tar");
-    let assignment = files
-        .iter()
-        .find(|file| file.path.ends_with("assignment.json"));
+    let assignment = files.iter().find(|file| file.path.ends_with("assignment.json"));
     let text = assignment.unwrap().text.clone().unwrap();
     let report = analyze(&Volume::read(files));
     let finding = finding(&report, "entry-names-dead-broker");
@@ -307,13 +242,8 @@ fn snapshots() -> BTreeMap<String, Value> {
             let named = format!("snapshots/{}.tar.gz", snapshot["name"].as_str().unwrap());
             let mut candidates =
                 [named.as_str(), "cluster-volume.tar.gz", "volume.tar.gz"].into_iter();
-            let file = candidates
-                .find(|file| run.path().join(file).exists())
-                .unwrap();
-            all.insert(
-                format!("{}/{file}", run.file_name().to_string_lossy()),
-                snapshot.clone(),
-            );
+            let file = candidates.find(|file| run.path().join(file).exists()).unwrap();
+            all.insert(format!("{}/{file}", run.file_name().to_string_lossy()), snapshot.clone());
         }
     }
     all
@@ -342,10 +272,7 @@ fn shifted(name: &str, groups: &[&str], by_ms: i64) -> Report {
 }
 
 fn report_at(name: &str, now: &str) -> Report {
-    let options = Options {
-        now: WallTime::parse(now),
-        transaction_slots: None,
-    };
+    let options = Options { now: WallTime::parse(now), transaction_slots: None };
     analyze_with(&Volume::read(files(name)), options)
 }
 
@@ -355,18 +282,11 @@ fn report(name: &str) -> Report {
 
 fn problems(report: &Report) -> Vec<&'static str> {
     let findings = report.findings.iter();
-    findings
-        .filter(|finding| finding.kind.severity != Severity::Info)
-        .map(Problem::code)
-        .collect()
+    findings.filter(|finding| finding.kind.severity != Severity::Info).map(Problem::code).collect()
 }
 
 fn finding<'a>(report: &'a Report, code: &str) -> &'a Problem {
-    report
-        .findings
-        .iter()
-        .find(|finding| finding.code() == code)
-        .expect(code)
+    report.findings.iter().find(|finding| finding.code() == code).expect(code)
 }
 
 fn argument(report: &Report, code: &str, name: &str) -> Value {

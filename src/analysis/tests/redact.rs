@@ -69,10 +69,7 @@ fn steps_and_advice_have_the_pseudonyms_of_the_message() {
                 .filter(|name| names.contains(*name))
             {
                 assert!(!stored.lines().any(|kept| kept == name), "{stored}");
-                assert!(
-                    template.contains(name) || !steps.contains(name),
-                    "{name}: {steps}"
-                );
+                assert!(template.contains(name) || !steps.contains(name), "{name}: {steps}");
             }
         }
     }
@@ -102,24 +99,15 @@ fn redacts_errors() {
     assert!(text(&error).starts_with("Broker \"secret\" is not in the cluster (kaas-0, "));
     let redacted = Redaction::of(&[&volume]).refusal(error);
     let known = "(broker-1, broker-2, broker-3, broker-4, broker-5)";
-    assert_eq!(
-        text(&redacted),
-        format!("Broker \"…\" is not in the cluster {known}.")
-    );
+    assert_eq!(text(&redacted), format!("Broker \"…\" is not in the cluster {known}."));
 }
 
 /// Names in a rejected file have no pseudonym.
 #[test]
 fn hides_names_in_rejected_files() {
     let volume = Volume::read(vec![
-        file(
-            "__consumer_offsets/a.json",
-            r#"{"offsets":{"acme, inc/0":"acme"}}"#,
-        ),
-        file(
-            "__consumer_offsets/a\"b.json",
-            r#"{"metadata":{"t\"/0":"x"}}"#,
-        ),
+        file("__consumer_offsets/a.json", r#"{"offsets":{"acme, inc/0":"acme"}}"#),
+        file("__consumer_offsets/a\"b.json", r#"{"metadata":{"t\"/0":"x"}}"#),
         file("__consumer_offsets/acme.json.bak", ""),
         file("txn_state/slot-0.json", r#"{"acme":{"state":"acme"}}"#),
     ]);
@@ -153,10 +141,7 @@ fn hides_names_in_stray_files_and_keeps_numbers() {
             r#"{"offsets":{"orders/acme":5,"orders/3":1}}"#,
         ),
         file("__cluster/producer_ids/acme-7.json.tmp", ""),
-        file(
-            "__cluster/producer_fences/from-acme-1.json",
-            r#"{"acme":1}"#,
-        ),
+        file("__cluster/producer_fences/from-acme-1.json", r#"{"acme":1}"#),
         file("__cluster/marker_queue/to-acme-8/acme.json.tmp", ""),
         file(
             "__cluster/txn_state/slot-4.json",
@@ -189,10 +174,7 @@ fn file(path: &str, text: &str) -> File {
 }
 
 fn compare(names: &BTreeSet<String>, before: &Value, after: &Value) {
-    let left: Vec<&String> = names
-        .iter()
-        .filter(|name| contains_name(after, name))
-        .collect();
+    let left: Vec<&String> = names.iter().filter(|name| contains_name(after, name)).collect();
     assert_eq!(left, Vec::<&String>::new());
     let mut pseudonyms = BTreeMap::new();
     assert_same_shape(before, after, &mut pseudonyms);
@@ -214,9 +196,7 @@ fn assert_same_shape(before: &Value, after: &Value, pseudonyms: &mut BTreeMap<St
             }
         }
         (Value::String(before), Value::String(after)) => {
-            let pseudonym = pseudonyms
-                .entry(before.clone())
-                .or_insert_with(|| after.clone());
+            let pseudonym = pseudonyms.entry(before.clone()).or_insert_with(|| after.clone());
             assert_eq!(pseudonym, after, "{before}");
         }
         _ => assert_eq!(before, after),
@@ -248,23 +228,15 @@ fn printed(steps: Vec<Step>) -> String {
         format!(
             "{} {}\n",
             step.prose().text(),
-            String::from_iter(
-                step.command
-                    .clone()
-                    .map(|command| command.text(&Target::default()))
-            )
+            String::from_iter(step.command.clone().map(|command| command.text(&Target::default())))
         )
     };
     steps.into_iter().map(print).collect()
 }
 
 fn sentences(answer: Answer) -> Value {
-    let parts = [
-        vec![answer.conclusion],
-        Vec::from_iter(answer.reason),
-        answer.limits,
-        answer.notes,
-    ];
+    let parts =
+        [vec![answer.conclusion], Vec::from_iter(answer.reason), answer.limits, answer.notes];
     let texts = parts.map(|part| Vec::from_iter(part.iter().map(|message| message.text())));
     serde_json::json!([texts, answer.steps.len(), printed(answer.steps)])
 }
@@ -273,12 +245,8 @@ fn names(volume: &Volume) -> BTreeSet<String> {
     let report = analyze(volume);
     let mut names = BTreeSet::new();
     names.extend(report.brokers.iter().map(|broker| broker.id.clone()));
-    names.extend(
-        report
-            .transactions
-            .iter()
-            .map(|transaction| transaction.transactional_id.clone()),
-    );
+    names
+        .extend(report.transactions.iter().map(|transaction| transaction.transactional_id.clone()));
     for group in &report.groups {
         names.insert(group.group_id.clone());
         names.extend(group.offsets.iter().map(|offset| offset.topic.clone()));

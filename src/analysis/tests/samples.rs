@@ -22,11 +22,7 @@ pub fn files_of(name: &str) -> Vec<File> {
         entry.read_to_string(&mut text).unwrap();
         files.push(File {
             path,
-            kind: if is_dir {
-                FileKind::Dir
-            } else {
-                FileKind::File
-            },
+            kind: if is_dir { FileKind::Dir } else { FileKind::File },
             text: (!is_dir).then_some(text),
             problem: None,
             ..File::default()

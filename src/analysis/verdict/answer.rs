@@ -84,10 +84,7 @@ impl<'a> Draft<'a> {
             harm => harm.is_some_and(|harm| finding.harm().is_like(harm)),
         };
         // The lines of the assessment have the real names.
-        let first = samples
-            .iter()
-            .flat_map(|sample| &sample.findings)
-            .find(is_described);
+        let first = samples.iter().flat_map(|sample| &sample.findings).find(is_described);
         let in_steps = first.map_or_else(Vec::new, |first| first.preconditions().to_vec());
         if let Some(redaction) = redaction {
             let findings = samples.iter_mut().flat_map(|sample| &mut sample.findings);
@@ -100,11 +97,7 @@ impl<'a> Draft<'a> {
         let mut all = harms::without_findings(assessment, &samples, redaction);
         for found in harms::found(&samples) {
             let mut harm = found.harm();
-            if assessment
-                .headline
-                .harm()
-                .is_some_and(|own| own.is_like(found.kind))
-            {
+            if assessment.headline.harm().is_some_and(|own| own.is_like(found.kind)) {
                 harm.is_pressing = true;
                 // The reason has the sentence of the first finding, and the groups of all.
                 let is_single = found.findings.len() == 1;
@@ -113,35 +106,22 @@ impl<'a> Draft<'a> {
                     harm.facts = Vec::from_iter(draft.answer.reason.clone());
                 }
             }
-            found
-                .findings
-                .first()
-                .inspect(|first| complete(first, &mut harm.steps));
+            found.findings.first().inspect(|first| complete(first, &mut harm.steps));
             all.push(harm);
         }
         draft.note_hold(&samples);
-        draft.answer = draft
-            .answer
-            .with_harms(with_certain_repairs(all, assessment));
+        draft.answer = draft.answer.with_harms(with_certain_repairs(all, assessment));
         let is_of_copy = |check: &Unchecked| {
-            matches!(
-                check,
-                Unchecked::Gap(_) | Unchecked::FileTimes | Unchecked::AllTimes
-            )
+            matches!(check, Unchecked::Gap(_) | Unchecked::FileTimes | Unchecked::AllTimes)
         };
         if assessment.status == Status::Incomplete && assessment.unchecked.iter().any(is_of_copy) {
             draft.answer.advise_first(&Remedy::WholeCopy);
         }
         draft.problems.clone_from(&assessment.states);
         if let Some(redaction) = redaction {
-            draft
-                .problems
-                .iter_mut()
-                .for_each(|state| redaction.hide_in_finding(state));
+            draft.problems.iter_mut().for_each(|state| redaction.hide_in_finding(state));
         }
-        draft
-            .problems
-            .splice(..0, samples.into_iter().flat_map(|sample| sample.findings));
+        draft.problems.splice(..0, samples.into_iter().flat_map(|sample| sample.findings));
         if assessment.headline == Headline::VolumeDamaged {
             draft.problems.iter_mut().for_each(Problem::doubt);
         }
@@ -230,9 +210,7 @@ impl<'a> Draft<'a> {
         if self.assessment.status == Status::Errors || own.is_some_and(Kind::holds_restart) {
             return;
         }
-        let hold = samples
-            .iter()
-            .find(|sample| sample.findings.iter().any(Problem::holds_restart));
+        let hold = samples.iter().find(|sample| sample.findings.iter().any(Problem::holds_restart));
         let limit =
             |sample: &Sample| Message::new(keys::VERDICT_HOLD).with("code", sample.kind.name);
         self.answer.limits.extend(hold.map(limit));
@@ -249,15 +227,9 @@ impl<'a> Draft<'a> {
             false => &mut self.answer.notes,
         };
         list.extend_from_slice(&self.assessment.unseen);
-        let source = self
-            .finding
-            .iter()
-            .map(|one| one.citing(keys::VERDICT_SOURCE));
+        let source = self.finding.iter().map(|one| one.citing(keys::VERDICT_SOURCE));
         self.answer.notes.splice(..0, source.chain(self.minor_gaps));
-        ReportAnswer {
-            answer: self.answer,
-            finding: self.finding,
-        }
+        ReportAnswer { answer: self.answer, finding: self.finding }
     }
 }
 
@@ -274,10 +246,7 @@ fn with_certain_repairs(harms: Vec<Harm>, assessment: &Assessment) -> Vec<Harm> 
 
 fn urgency(assessment: &Assessment, findings: &[&Problem]) -> Urgency {
     let is_open = |line: &Line| matches!(line, Line::CheckPods | Line::UnreadArchive(_));
-    match (
-        findings.first().map(|first| first.urgency()),
-        &assessment.headline,
-    ) {
+    match (findings.first().map(|first| first.urgency()), &assessment.headline) {
         // The unread part of the input may hold a problem that waiting does not resolve.
         (Some(Urgency::Wait), Headline::Provisional(_)) => Urgency::Check,
         (Some(Urgency::Wait), _) if findings.len() >= SAMPLE_MAX => Urgency::Check,
@@ -344,8 +313,7 @@ impl Problem {
         if !self.is_finding {
             return self.message.clone();
         }
-        self.citing(keys::VERDICT_FINDING)
-            .with("rest", vec![self.message.clone()])
+        self.citing(keys::VERDICT_FINDING).with("rest", vec![self.message.clone()])
     }
 
     fn citing(&self, key: Key) -> Message {

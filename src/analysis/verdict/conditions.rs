@@ -35,10 +35,7 @@ impl Conditions {
     /// # Errors
     /// A condition is none of these.
     pub fn parse(fail_on: &[String], require_healthy: bool) -> Result<Self, Message> {
-        let mut conditions = Self {
-            require_healthy,
-            ..Self::default()
-        };
+        let mut conditions = Self { require_healthy, ..Self::default() };
         for text in fail_on {
             let name = text.to_lowercase().replace(' ', "");
             match name.as_str() {
@@ -47,9 +44,7 @@ impl Conditions {
                 "info" => conditions.severity = Some(Some(Severity::Info)),
                 "none" => conditions.severity = Some(None),
                 _ => {
-                    let limit = name
-                        .strip_prefix("lag>")
-                        .and_then(|limit| limit.parse().ok());
+                    let limit = name.strip_prefix("lag>").and_then(|limit| limit.parse().ok());
                     let invalid = || Message::new(keys::GATE_INVALID).with("value", quoted(text));
                     conditions.lag = Some(limit.ok_or_else(invalid)?);
                 }
@@ -73,36 +68,20 @@ impl Conditions {
         }
         let is_damaged = volume.gaps().iter().any(Gap::is_damage);
         let mut coverage = coverage(analyzed.report.totals.groups, &[]);
-        coverage
-            .missing
-            .extend(is_damaged.then(|| keys::GATE_DAMAGED.into()));
-        Ok(self.judge(
-            analyzed.draft(volume, redaction),
-            &analyzed.report.verdict,
-            coverage,
-            None,
-        ))
+        coverage.missing.extend(is_damaged.then(|| keys::GATE_DAMAGED.into()));
+        Ok(self.judge(analyzed.draft(volume, redaction), &analyzed.report.verdict, coverage, None))
     }
 
     /// Judges Apache Kafka's tables.
     pub fn judge_tables(&self, analysis: &tables::Analysis<'_>) -> Judged {
         let (tables, report) = (&*analysis.judged, &analysis.report);
         let mut coverage = coverage(report.totals.groups, &[]);
-        let limit = self
-            .lag
-            .and_then(|limit| lag_limit::check(tables, report.totals.groups > 0, limit));
-        coverage
-            .missing
-            .extend((!tables.unread.is_empty()).then(|| keys::GATE_DAMAGED.into()));
-        coverage
-            .assumed
-            .extend(tables::skipped(tables).map(|line| line.message()));
+        let limit =
+            self.lag.and_then(|limit| lag_limit::check(tables, report.totals.groups > 0, limit));
+        coverage.missing.extend((!tables.unread.is_empty()).then(|| keys::GATE_DAMAGED.into()));
+        coverage.assumed.extend(tables::skipped(tables).map(|line| line.message()));
         let require_healthy = self.require_healthy && !self.lag_decides_health(report);
-        Self {
-            require_healthy,
-            ..*self
-        }
-        .judge(analysis.draft(), &report.verdict, coverage, limit)
+        Self { require_healthy, ..*self }.judge(analysis.draft(), &report.verdict, coverage, limit)
     }
 
     fn policy(&self) -> Vec<Condition> {
@@ -125,9 +104,7 @@ impl Conditions {
     ) -> Judged {
         // Only a severity that was asked for needs all of its checks.
         if let Some(lowest) = self.severity.flatten()
-            && verdict
-                .unchecked_severity
-                .is_some_and(|worst| worst <= lowest)
+            && verdict.unchecked_severity.is_some_and(|worst| worst <= lowest)
         {
             coverage
                 .missing
@@ -152,9 +129,7 @@ impl Conditions {
             ..judge(problems.iter().chain(&limit), coverage, &policy)
         };
         // Unless the gate is in doubt, it assumes that the checks which could not run would find nothing.
-        let Coverage {
-            missing, assumed, ..
-        } = &mut gate.coverage;
+        let Coverage { missing, assumed, .. } = &mut gate.coverage;
         (if missing.is_empty() { assumed } else { missing }).extend_from_slice(&verdict.unchecked);
         // The severity `none` only reports, which must not read as a pass.
         let is_reported =
@@ -162,28 +137,16 @@ impl Conditions {
         if self.are_given() && !is_reported {
             draft = self.stated(draft, &gate, limit.as_ref());
         }
-        let policy = if can_exempt && gate.status != GateStatus::Passed {
-            policy
-        } else {
-            Vec::new()
-        };
-        Judged {
-            gate,
-            found: draft.finish(),
-            policy,
-            limit,
-        }
+        let policy =
+            if can_exempt && gate.status != GateStatus::Passed { policy } else { Vec::new() };
+        Judged { gate, found: draft.finish(), policy, limit }
     }
 
     /// Puts the gate's result in front of the answer, with its cause unless the headline states that.
     fn stated<'a>(&self, mut draft: Draft<'a>, gate: &Gate, limit: Option<&Problem>) -> Draft<'a> {
         let (assessment, limits) = (draft.assessment, &mut draft.answer.limits);
         let exceeded = limit.filter(|one| one.standing == Standing::Worse);
-        limits.extend(
-            limit
-                .filter(|_| exceeded.is_none())
-                .map(|one| one.message.clone()),
-        );
+        limits.extend(limit.filter(|_| exceeded.is_none()).map(|one| one.message.clone()));
         let cause = match gate.status {
             GateStatus::Failed if exceeded.is_some() => {
                 exceeded.and_then(|one| one.headline.clone())

@@ -27,11 +27,7 @@ pub(crate) struct Sample {
 impl Sample {
     /// One for each kind among these findings.
     pub fn of<'p>(findings: impl IntoIterator<Item = &'p Problem>) -> Vec<Self> {
-        let kinds = grouped(
-            findings
-                .into_iter()
-                .map(|finding| (finding.kind.name, finding)),
-        );
+        let kinds = grouped(findings.into_iter().map(|finding| (finding.kind.name, finding)));
         let sample = |(_, all): (_, Vec<&Problem>)| {
             Some(Self {
                 kind: all.first()?.kind,
@@ -76,11 +72,7 @@ pub(crate) fn found(samples: &[Sample]) -> Vec<Found<'_>> {
             let Some(heading) = kind.heading else {
                 continue;
             };
-            let own = all.entry(heading).or_insert(Found {
-                kind,
-                findings: Vec::new(),
-                count: 0,
-            });
+            let own = all.entry(heading).or_insert(Found { kind, findings: Vec::new(), count: 0 });
             own.findings.push(finding);
             own.count += count;
         }
@@ -117,10 +109,7 @@ pub(super) fn without_findings(
     samples: &[Sample],
     redaction: Option<&dyn Redact>,
 ) -> Vec<Harm> {
-    [stalled(assessment), down(assessment, samples, redaction)]
-        .into_iter()
-        .flatten()
-        .collect()
+    [stalled(assessment), down(assessment, samples, redaction)].into_iter().flatten().collect()
 }
 
 /// Names what the first of `count` findings affect.
@@ -132,9 +121,7 @@ fn names(findings: &[&Problem], count: u32) -> Option<Message> {
     }
     let phrases = (names.iter()).map(|(noun, names)| phrase(*noun, names, is_whole));
     let mut fact = phrases.reduce(|first, rest| {
-        Message::new(keys::HARM_AND)
-            .with("first", vec![first])
-            .with("rest", vec![rest])
+        Message::new(keys::HARM_AND).with("first", vec![first]).with("rest", vec![rest])
     })?;
     if !is_whole {
         let sampled = Message::new(keys::HARM_SAMPLED).with("count", count);
@@ -146,10 +133,7 @@ fn names(findings: &[&Problem], count: u32) -> Option<Message> {
 /// The names of what the finding affects. The file name is used only if there is no other name.
 fn affected(finding: &Problem) -> Vec<(Noun, String)> {
     if finding.kind == registry::CONTROLLER_BEHIND {
-        let ids = finding
-            .parts
-            .iter()
-            .filter_map(|part| part.get(Field::Broker));
+        let ids = finding.parts.iter().filter_map(|part| part.get(Field::Broker));
         return ids.map(|id| (Noun::Controller, id.to_owned())).collect();
     }
     if finding.kind == registry::QUORUM_LOST {
@@ -186,19 +170,13 @@ fn phrase(noun: Noun, names: &BTreeSet<String>, are_all: bool) -> Message {
     };
     let counted = |key| Message::new(key).with("count", u32_of(names.len()));
     counted(key)
-        .with(
-            "noun",
-            vec![counted(keys::HARM_NOUN).with("noun", <&str>::from(noun))],
-        )
+        .with("noun", vec![counted(keys::HARM_NOUN).with("noun", <&str>::from(noun))])
         .with("items", first_few(names, NAMES_MAX))
 }
 
 /// The group that several descriptions show to have stopped.
 fn stalled(assessment: &Assessment) -> Option<Harm> {
-    let mut pairs = assessment
-        .summary
-        .iter()
-        .zip(assessment.summary.iter().skip(1));
+    let mut pairs = assessment.summary.iter().zip(assessment.summary.iter().skip(1));
     let group = pairs.find_map(|pair| match pair {
         (Line::Trend { group, .. }, Line::CheckConsumers) => Some(group),
         _ => None,
@@ -235,10 +213,8 @@ fn down(
         Some(upgrade) => upgrade.steps(redaction.is_some()),
         None => vec![Remedy::CheckPods.step()],
     });
-    let is_rolling_out = assessment
-        .summary
-        .iter()
-        .any(|line| matches!(line, Line::UnfinishedRollout));
+    let is_rolling_out =
+        assessment.summary.iter().any(|line| matches!(line, Line::UnfinishedRollout));
     if ids.is_empty() {
         let rollout = || {
             Harm::of(
@@ -249,7 +225,6 @@ fn down(
         };
         return (assessment.headline == Headline::RollingOut).then(|| rollout().described_if(true));
     }
-    harm.kinds
-        .extend(is_rolling_out.then_some(registry::ROLLOUT_UNFINISHED.name));
+    harm.kinds.extend(is_rolling_out.then_some(registry::ROLLOUT_UNFINISHED.name));
     Some(harm.described_if(assessment.headline == Headline::Degraded))
 }

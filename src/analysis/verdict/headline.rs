@@ -99,9 +99,7 @@ impl Assessment {
 
     /// A message with the numbers of errors and warnings as its arguments.
     pub fn with_counts(&self, key: Key) -> Message {
-        Message::new(key)
-            .with("errors", self.errors)
-            .with("warnings", self.warnings)
+        Message::new(key).with("errors", self.errors).with("warnings", self.warnings)
     }
 
     fn message_for(&self, headline: &Headline) -> Message {
@@ -117,11 +115,7 @@ impl Assessment {
             Headline::Stalled { group, ms } => Message::new(keys::TABLES_STALLED)
                 .with("group", group.as_str())
                 .with("duration", age(*ms)),
-            Headline::Lagging {
-                group,
-                lag,
-                is_lower_bound,
-            } => Message::new(keys::TABLES_LAGGING)
+            Headline::Lagging { group, lag, is_lower_bound } => Message::new(keys::TABLES_LAGGING)
                 .with("group", group.as_str())
                 .with("lag", *lag)
                 .with("unknown", u32::from(*is_lower_bound)),

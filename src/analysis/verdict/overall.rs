@@ -38,10 +38,7 @@ impl Verdict {
             && let Some(first) = summary.first_mut()
         {
             *first = Message::new(keys::VERDICT_WITH_COUNTS)
-                .with(
-                    "counts",
-                    vec![assessment.with_counts(keys::VERDICT_PROBLEMS)],
-                )
+                .with("counts", vec![assessment.with_counts(keys::VERDICT_PROBLEMS)])
                 .with("rest", vec![first.clone()]);
         }
         let unchecked = &assessment.unchecked;

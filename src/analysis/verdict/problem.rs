@@ -17,9 +17,7 @@ pub(crate) const SAMPLE_MAX: usize = 50;
 pub(crate) const NAMES_MAX: usize = 3;
 
 pub(super) fn groups<'f>(findings: &[&'f Problem]) -> Vec<&'f str> {
-    let ids = findings
-        .iter()
-        .flat_map(|finding| finding.groups.iter().take(SAMPLE_MAX));
+    let ids = findings.iter().flat_map(|finding| finding.groups.iter().take(SAMPLE_MAX));
     Vec::from_iter(BTreeSet::from_iter(ids.map(String::as_str)))
 }
 
@@ -33,11 +31,8 @@ pub(super) fn explain(findings: &[&Problem], is_named: bool) -> (Vec<Message>, V
                 Id::ENTRY_NAMES_DEAD_BROKER | Id::ENTRY_NAMES_UNKNOWN_BROKER
             ) =>
         {
-            let pins = if is_named {
-                then(pin(first), pin(last))
-            } else {
-                keys::VERDICT_PINS.into()
-            };
+            let pins =
+                if is_named { then(pin(first), pin(last)) } else { keys::VERDICT_PINS.into() };
             (
                 vec![pins, keys::VERDICT_UNSERVED.into()],
                 // One new assignment replaces every pin to an unavailable broker.

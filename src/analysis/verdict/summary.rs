@@ -109,24 +109,19 @@ impl Line {
             Self::UnfinishedRollout => keys::PLAN_UNFINISHED_ROLLOUT.into(),
             Self::CheckPods => keys::VERDICT_OUTAGE_ADVICE.into(),
             Self::Precondition(precondition) => precondition.message(),
-            Self::Cluster {
-                alive,
-                brokers,
-                groups,
-                unserved,
-            } => Message::new(keys::VERDICT_COUNTS)
-                .with("alive", *alive)
-                .with("brokers", *brokers)
-                .with("groups", *groups)
-                .with("unserved", *unserved),
-            Self::Assignment {
-                version,
-                controller,
-                generated_at,
-            } => Message::new(keys::VERDICT_ASSIGNMENT)
-                .with("version", version.to_string())
-                .with("broker", controller.as_str())
-                .with("time", without_fraction(generated_at)),
+            Self::Cluster { alive, brokers, groups, unserved } => {
+                Message::new(keys::VERDICT_COUNTS)
+                    .with("alive", *alive)
+                    .with("brokers", *brokers)
+                    .with("groups", *groups)
+                    .with("unserved", *unserved)
+            }
+            Self::Assignment { version, controller, generated_at } => {
+                Message::new(keys::VERDICT_ASSIGNMENT)
+                    .with("version", version.to_string())
+                    .with("broker", controller.as_str())
+                    .with("time", without_fraction(generated_at))
+            }
             Self::NoAssignment => keys::VERDICT_NO_ASSIGNMENT.into(),
             Self::RemovedBrokers(brokers) => {
                 Message::new(keys::VERDICT_REMOVED).with("items", brokers.join(", "))
@@ -138,11 +133,7 @@ impl Line {
             Self::Repaired(repair) => repair.message(),
             Self::Groups(count) => Message::new(keys::TABLES_SUMMARY_GROUPS).with("count", *count),
             Self::Lag(lag) => lag.summary(),
-            Self::OffsetsTopic {
-                partitions,
-                brokers,
-                min_isr,
-            } => {
+            Self::OffsetsTopic { partitions, brokers, min_isr } => {
                 let minimum = match min_isr {
                     Some(minimum) => Message::new(keys::TABLES_MIN_ISR).with("minimum", *minimum),
                     None => Message::new(keys::TABLES_MIN_ISR_UNKNOWN),
@@ -159,11 +150,7 @@ impl Line {
                 first.describe(Message::new(keys::TABLES_SKIPPED).with("count", *count))
             }
             Self::NoTrend => keys::TABLES_NO_TREND.into(),
-            Self::Trend {
-                group,
-                before,
-                after,
-            } => Message::new(keys::TABLES_REPEATED)
+            Self::Trend { group, before, after } => Message::new(keys::TABLES_REPEATED)
                 .with("group", group.as_str())
                 .with("before", *before)
                 .with("after", *after),
@@ -191,9 +178,5 @@ impl Line {
 /// An RFC 3339 time in whole seconds.
 fn without_fraction(time: &str) -> String {
     let (seconds, rest) = time.split_once('.').unwrap_or((time, ""));
-    [
-        seconds,
-        rest.trim_start_matches(|c: char| c.is_ascii_digit()),
-    ]
-    .concat()
+    [seconds, rest.trim_start_matches(|c: char| c.is_ascii_digit())].concat()
 }

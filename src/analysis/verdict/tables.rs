@@ -18,10 +18,7 @@ impl ReportAnswer {
     /// All tables, unless the conclusion is about a finding that needs action. Then they are those that have its subjects.
     pub fn tables(&self) -> Vec<Table> {
         use Table::{Brokers, Groups, Lag, Transactions};
-        let Some(finding) = self
-            .finding
-            .as_ref()
-            .filter(|one| one.kind.urgency < Urgency::Review)
+        let Some(finding) = self.finding.as_ref().filter(|one| one.kind.urgency < Urgency::Review)
         else {
             return vec![Lag, Brokers, Groups, Transactions];
         };

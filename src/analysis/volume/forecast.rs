@@ -143,14 +143,7 @@ fn recomputed(view: &View, groups: &[Group<'_>]) -> View {
             consumer_groups: previous.cloned().collect(),
             ..Assignment::default()
         }),
-        rows: rows(
-            &with(None),
-            &alive,
-            &draining,
-            Some(old),
-            &old.generated_at,
-            &rules,
-        ),
+        rows: rows(&with(None), &alive, &draining, Some(old), &old.generated_at, &rules),
         reported: reported.map(|entry| entry.group_id.clone()).collect(),
         partitions: Vec::new(),
         controller_epoch: old.controller_epoch,
@@ -201,20 +194,10 @@ mod tests {
         assert_eq!(all_moves(&volume, 2), all_moves(&volume, 100));
         let moved: Vec<_> = all_moves(&volume, 100)
             .iter()
-            .map(|moved| {
-                (
-                    moved.group_id.to_string(),
-                    moved.from.clone(),
-                    moved.to.clone(),
-                )
-            })
+            .map(|moved| (moved.group_id.to_string(), moved.from.clone(), moved.to.clone()))
             .collect();
         let to_alive = |group: &str, from: &str| {
-            (
-                group.to_owned(),
-                Some(Arc::from(from)),
-                Some(Arc::from("b-0")),
-            )
+            (group.to_owned(), Some(Arc::from(from)), Some(Arc::from("b-0")))
         };
         assert_eq!(
             moved,

@@ -45,11 +45,7 @@ impl LabDrill {
     /// The reason why the incident cannot be simulated.
     pub fn new(seed: u32) -> Result<Self, Message> {
         let (cause, briefing, explanation) = match seed % 2 {
-            1 => (
-                Cause::OffsetsExpired,
-                keys::DRILL_LAB_OFFSETS,
-                keys::DRILL_LAB_OFFSETS_CAUSE,
-            ),
+            1 => (Cause::OffsetsExpired, keys::DRILL_LAB_OFFSETS, keys::DRILL_LAB_OFFSETS_CAUSE),
             _ => (
                 Cause::CoordinatorUnavailable,
                 keys::DRILL_LAB_OUTAGE,
@@ -61,9 +57,7 @@ impl LabDrill {
         let (group, topic) = (incident.group(), incident.topic());
         Ok(Self {
             scenario: run.scenario.to_string(),
-            briefing: Message::new(briefing)
-                .with("group", group)
-                .with("topic", topic),
+            briefing: Message::new(briefing).with("group", group).with("topic", topic),
             explanation: vec![Message::new(explanation).with("group", group)],
             group: group.to_owned(),
             topic: topic.to_owned(),
@@ -102,10 +96,9 @@ impl LabDrill {
     pub fn messages(&self, status: DrillStatus) -> Vec<Message> {
         match status {
             DrillStatus::Open => vec![self.briefing.clone()],
-            DrillStatus::Mistaken => vec![
-                self.briefing.clone(),
-                Message::new(keys::DRILL_LAB_OFFSETS_SKIP),
-            ],
+            DrillStatus::Mistaken => {
+                vec![self.briefing.clone(), Message::new(keys::DRILL_LAB_OFFSETS_SKIP)]
+            }
             DrillStatus::Solved => self.explanation.clone(),
         }
     }

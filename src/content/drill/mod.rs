@@ -50,12 +50,7 @@ impl Drill {
             ..application(seed)
         };
         let incident = Incident::new(cause, &facts);
-        Ok(Self {
-            seed,
-            alert,
-            run: incident.run()?,
-            incident,
-        })
+        Ok(Self { seed, alert, run: incident.run()?, incident })
     }
 
     /// What the engineer on call is told.
@@ -120,10 +115,7 @@ impl Drill {
         purpose: &str,
     ) -> Vec<T> {
         let others = shuffled(others, &format!("{} other {purpose}", self.seed));
-        shuffled(
-            right.into_iter().chain(others).take(CHOICES),
-            &format!("{} {purpose}", self.seed),
-        )
+        shuffled(right.into_iter().chain(others).take(CHOICES), &format!("{} {purpose}", self.seed))
     }
 
     /// The hidden cause.
@@ -192,9 +184,7 @@ fn application(seed: u32) -> Facts {
 }
 
 fn pick<T: Copy>(options: &[T], seed: u32, purpose: &str) -> Option<T> {
-    shuffled(options, &format!("{seed} {purpose}"))
-        .pop()
-        .copied()
+    shuffled(options, &format!("{seed} {purpose}")).pop().copied()
 }
 
 /// The items in an order that depends only on the key.

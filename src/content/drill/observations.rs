@@ -46,18 +46,8 @@ pub(super) fn observe(incident: &Incident, run: &Run, locale: Locale) -> Vec<Obs
             &["CLIENT-ID", "STATE", "PARTITIONS", "CONSUMER-ID"],
             consumers(run),
         ),
-        table(
-            "brokers",
-            keys::DRILL_BROKERS,
-            &["BROKER", "STATE"],
-            brokers(run),
-        ),
-        table(
-            "settings",
-            keys::DRILL_SETTINGS,
-            &["SCOPE", "SETTING"],
-            settings(incident, run),
-        ),
+        table("brokers", keys::DRILL_BROKERS, &["BROKER", "STATE"], brokers(run)),
+        table("settings", keys::DRILL_SETTINGS, &["SCOPE", "SETTING"], settings(incident, run)),
         table(
             "consumer-log",
             keys::DRILL_CONSUMER_LOG,
@@ -101,32 +91,16 @@ fn consumers(run: &Run) -> Vec<Vec<String>> {
 fn brokers(run: &Run) -> Vec<Vec<String>> {
     let brokers = run.simulation.snapshot().brokers.into_iter();
     brokers
-        .map(|broker| {
-            row([
-                &broker.id,
-                if broker.health == Health::Dead {
-                    "down"
-                } else {
-                    "up"
-                },
-            ])
-        })
+        .map(|broker| row([&broker.id, if broker.health == Health::Dead { "down" } else { "up" }]))
         .collect()
 }
 
 fn settings(incident: &Incident, run: &Run) -> Vec<Vec<String>> {
-    let mut rows: Vec<_> = incident
-        .properties()
-        .iter()
-        .map(|property| row(["*", property]))
-        .collect();
+    let mut rows: Vec<_> =
+        incident.properties().iter().map(|property| row(["*", property])).collect();
     for (id, client) in run.simulation.clients().iter() {
         let settings = client.settings();
-        let assignors: Vec<_> = settings
-            .assignors
-            .iter()
-            .map(|each| each.as_str())
-            .collect();
+        let assignors: Vec<_> = settings.assignors.iter().map(|each| each.as_str()).collect();
         let protocol = match incident.protocol() {
             Protocol::Classic => format!("partition.assignment.strategy={}", assignors.join(",")),
             Protocol::Consumer => "group.protocol=consumer".to_owned(),
@@ -147,28 +121,16 @@ fn log(run: &Run, line: fn(&Event) -> Option<Message>, locale: Locale) -> Vec<Ve
     const REPEAT_MS: Millis = 15_000;
     let mut seen = BTreeSet::new();
     let lines = run.events.iter().filter_map(|event| {
-        let (source, text) = (
-            event.client.as_ref().or(event.broker.as_ref())?,
-            line(event)?,
-        );
+        let (source, text) = (event.client.as_ref().or(event.broker.as_ref())?, line(event)?);
         seen.insert((event.at / REPEAT_MS, source, text.clone()))
-            .then(|| {
-                row([
-                    &Clock::TimeOfDay.format(event.at),
-                    source,
-                    &text.text_in(locale),
-                ])
-            })
+            .then(|| row([&Clock::TimeOfDay.format(event.at), source, &text.text_in(locale)]))
     });
     lines.collect()
 }
 
 fn consumer_line(event: &Event) -> Option<Message> {
     let listing = |key, partitions: &[PartitionOffset]| {
-        Message::new(key).with(
-            "partitions",
-            numbers(partitions.iter().map(|each| each.partition)),
-        )
+        Message::new(key).with("partitions", numbers(partitions.iter().map(|each| each.partition)))
     };
     Some(match &event.what {
         EventKind::ClientStarted => Message::new(keys::DRILL_LOG_STARTED),
@@ -180,9 +142,9 @@ fn consumer_line(event: &Event) -> Option<Message> {
         EventKind::CoordinatorLost { by } => {
             Message::new(keys::DRILL_LOG_LOST).with("broker", &**by)
         }
-        EventKind::ClientRefused { api, error, .. } => Message::new(keys::DRILL_LOG_FAILED)
-            .with("api", api.as_str())
-            .with("error", *error),
+        EventKind::ClientRefused { api, error, .. } => {
+            Message::new(keys::DRILL_LOG_FAILED).with("api", api.as_str()).with("error", *error)
+        }
         EventKind::ClientAssigned { partitions } => listing(keys::DRILL_LOG_ASSIGNED, partitions),
         EventKind::PartitionsGivenUp { partitions } => listing(keys::DRILL_LOG_REVOKED, partitions),
         _ => return None,
@@ -211,14 +173,9 @@ fn broker_line(event: &Event) -> Option<Message> {
 }
 
 fn row<const N: usize>(cells: [&str; N]) -> Vec<String> {
-    cells
-        .map(|cell| if cell.is_empty() { "-" } else { cell }.to_owned())
-        .into()
+    cells.map(|cell| if cell.is_empty() { "-" } else { cell }.to_owned()).into()
 }
 
 fn numbers(partitions: impl Iterator<Item = i32>) -> String {
-    partitions
-        .map(|number| number.to_string())
-        .collect::<Vec<_>>()
-        .join(",")
+    partitions.map(|number| number.to_string()).collect::<Vec<_>>().join(",")
 }

@@ -96,25 +96,16 @@ pub(super) fn entries(locale: Locale) -> &'static [RunbookEntry] {
 }
 
 fn all(locale: Locale) -> Vec<RunbookEntry> {
-    let mut all = Vec::from_iter(
-        Cause::ALL
-            .iter()
-            .map(|cause| RunbookEntry::of_cause(*cause, locale)),
-    );
+    let mut all =
+        Vec::from_iter(Cause::ALL.iter().map(|cause| RunbookEntry::of_cause(*cause, locale)));
     for section in Section::ALL {
         let lessons = section.lessons().filter(|lesson| lesson.explains.is_none());
         all.extend(lessons.map(|lesson| RunbookEntry::of_lesson(section, lesson, locale)));
     }
-    all.extend(
-        ALERTS
-            .iter()
-            .map(|alert| RunbookEntry::of_alert(alert, locale)),
-    );
+    all.extend(ALERTS.iter().map(|alert| RunbookEntry::of_alert(alert, locale)));
     all.extend(TASKS.iter().map(|task| RunbookEntry::of_task(task, locale)));
     // A note on a change between two snapshots has nothing to explain or to do.
-    let kinds = registry::ALL
-        .iter()
-        .filter(|kind| kind.heading.is_some() || kind.texts.is_some());
+    let kinds = registry::ALL.iter().filter(|kind| kind.heading.is_some() || kind.texts.is_some());
     all.extend(kinds.map(|kind| RunbookEntry::of_problem(kind, locale)));
     all
 }
@@ -137,11 +128,8 @@ impl RunbookEntry {
     #[must_use]
     pub fn check_steps(&self) -> Vec<Step> {
         let step = |text: &String| {
-            CauseRemedy::new(
-                Message::new(keys::RUNBOOK_CHECK).with("text", text.as_str()),
-                None,
-            )
-            .steps()
+            CauseRemedy::new(Message::new(keys::RUNBOOK_CHECK).with("text", text.as_str()), None)
+                .steps()
         };
         self.checks.iter().flat_map(step).collect()
     }
@@ -153,31 +141,21 @@ impl RunbookEntry {
         let prose = |text, tone| Block::Prose { text, tone };
         let steps = self.steps(None);
         let title = format!("{} ({})", self.title, layout.say(self.scope.label()));
-        let mut blocks = vec![
-            Block::title(title, None),
-            prose(self.explanation.clone(), None),
-        ];
+        let mut blocks = vec![Block::title(title, None), prose(self.explanation.clone(), None)];
         blocks.extend(layout.section(
             keys::RUNBOOK_CONFIRM,
             self.checks.iter().map(|text| prose(text.clone(), None)),
         ));
         blocks.extend(step_blocks(&steps, &target, layout, true));
-        let lesson = self
-            .lesson
-            .map(|name| Message::new(keys::RUNBOOK_LESSON).with("name", name));
+        let lesson = self.lesson.map(|name| Message::new(keys::RUNBOOK_LESSON).with("name", name));
         let hints = variables(&steps, &target).into_iter().chain(lesson);
-        blocks.extend(apart(
-            hints.map(|hint| prose(layout.say(hint), Some(Style::Dim))),
-        ));
+        blocks.extend(apart(hints.map(|hint| prose(layout.say(hint), Some(Style::Dim)))));
         blocks
     }
 
     /// Leaves out the steps that are only for Kafka.
     pub(super) fn narrow_to_kaas(&mut self) {
-        self.only = self
-            .scope
-            .admits(Some(System::Kaas))
-            .then_some(Flavor::Kaas);
+        self.only = self.scope.admits(Some(System::Kaas)).then_some(Flavor::Kaas);
     }
 
     /// Whether both have one title, as the kinds of problem with one heading do.
@@ -225,13 +203,7 @@ impl RunbookEntry {
 
     fn of_cause(cause: Cause, locale: Locale) -> Self {
         let texts = [cause.title(), cause.explanation()].map(|text| text.text_in(locale));
-        Self::new(
-            cause.id(),
-            Source::Cause(cause),
-            Scope::of(cause.kind()),
-            texts,
-        )
-        .showing(
+        Self::new(cause.id(), Source::Cause(cause), Scope::of(cause.kind()), texts).showing(
             cause.error_texts().iter().copied(),
             vec![cause.confirmation().text_in(locale)],
         )
@@ -246,14 +218,8 @@ impl RunbookEntry {
         let explanation = Message::new(keys::RUNBOOK_EXPLANATION)
             .with("symptom", lesson.symptom.get(locale))
             .with("cause", lesson.cause.get(locale));
-        let texts = [
-            lesson.title.get(locale).to_owned(),
-            explanation.text_in(locale),
-        ];
-        let checks = lesson
-            .checks
-            .iter()
-            .map(|check| check.get(locale).to_owned());
+        let texts = [lesson.title.get(locale).to_owned(), explanation.text_in(locale)];
+        let checks = lesson.checks.iter().map(|check| check.get(locale).to_owned());
         Self::new(&lesson.name, Source::Lesson(lesson), scope, texts)
             .showing(lesson.errors.iter().map(String::as_str), checks.collect())
     }
@@ -294,20 +260,11 @@ impl RunbookEntry {
 
     /// An error that no other entry is about.
     pub(super) fn of_error(error: &'static KafkaError, locale: Locale) -> Self {
-        let wordings = error
-            .wordings
-            .iter()
-            .filter(|(program, _)| *program != Program::Protocol);
-        let texts = [
-            format!("{} ({})", error.name, error.code),
-            error.explanation().text_in(locale),
-        ];
-        Self::new(error.name, Source::Error, Scope::Protocol, texts).showing(
-            [error.name]
-                .into_iter()
-                .chain(wordings.map(|(_, text)| *text)),
-            Vec::new(),
-        )
+        let wordings = error.wordings.iter().filter(|(program, _)| *program != Program::Protocol);
+        let texts =
+            [format!("{} ({})", error.name, error.code), error.explanation().text_in(locale)];
+        Self::new(error.name, Source::Error, Scope::Protocol, texts)
+            .showing([error.name].into_iter().chain(wordings.map(|(_, text)| *text)), Vec::new())
     }
 }
 
@@ -319,10 +276,7 @@ pub(crate) fn paragraphs(steps: &[Step], locale: Locale) -> Vec<String> {
             && heading.replace(step.heading.clone()).as_ref() != Some(&step.heading);
         let text = step.paragraph(&Target::default());
         let heading = step.heading.clone().filter(|_| is_new).map(sentence);
-        heading
-            .into_iter()
-            .rfold(text, |text, first| then(first, text))
-            .text_in(locale)
+        heading.into_iter().rfold(text, |text, first| then(first, text)).text_in(locale)
     };
     steps.iter().map(text).collect()
 }

@@ -41,39 +41,25 @@ pub(super) fn lookup(
         query = error.name.to_lowercase();
     }
     // Python's classes end in "Error", and entries list those of Java.
-    if let Some(class) = query
-        .strip_suffix("error")
-        .map(|stem| format!("{stem}exception"))
-        && entries
-            .iter()
-            .any(|entry| entry.errors_in(&class) > entry.errors_in(&query))
+    if let Some(class) = query.strip_suffix("error").map(|stem| format!("{stem}exception"))
+        && entries.iter().any(|entry| entry.errors_in(&class) > entry.errors_in(&query))
     {
         query = class;
     }
     // Causes list an error under Kafka's name, whichever client's wording the query has.
-    let names: Vec<_> = errors
-        .iter()
-        .map(|error| error.name.to_lowercase())
-        .collect();
+    let names: Vec<_> = errors.iter().map(|error| error.name.to_lowercase()).collect();
     let names = names.join(" ");
     let mut entries = entries.to_vec();
     entries.retain(|entry| {
         entry.errors_in(&query) + entry.errors_in(&names) > 0 || entry.has_words(&query, locale)
     });
     entries.sort_by_cached_key(|entry| {
-        Reverse((
-            entry.errors_in(&query),
-            entry.mentions(&query),
-            entry.errors_in(&names),
-        ))
+        Reverse((entry.errors_in(&query), entry.mentions(&query), entry.errors_in(&names)))
     });
     // What an error means only on kaas does not replace its usual meaning, unless the query names kaas.
     let is_usual = |entry: &&RunbookEntry| entry.scope.admits(system.or(Some(System::Kafka)));
     let is_new = |error: &&KafkaError| {
-        !entries
-            .iter()
-            .filter(is_usual)
-            .any(|entry| entry.errors.contains(&error.name))
+        !entries.iter().filter(is_usual).any(|entry| entry.errors.contains(&error.name))
     };
     let others: Vec<_> = errors
         .into_iter()
@@ -93,28 +79,15 @@ pub(super) fn lookup(
 /// The query in lower case without its error texts. It is empty unless it says when the error occurs.
 pub(super) fn rest(query: &str, entries: &[RunbookEntry]) -> String {
     let errors = errors_named_in(query);
-    let of_errors = errors.iter().flat_map(|error| {
-        error
-            .wordings
-            .iter()
-            .map(|(_, text)| *text)
-            .chain([error.name])
-    });
-    let texts = entries
+    let of_errors = errors
         .iter()
-        .flat_map(|entry| entry.errors.iter().copied())
-        .chain(of_errors);
+        .flat_map(|error| error.wordings.iter().map(|(_, text)| *text).chain([error.name]));
+    let texts = entries.iter().flat_map(|entry| entry.errors.iter().copied()).chain(of_errors);
     let mut texts = Vec::from_iter(texts.map(str::to_lowercase));
     texts.sort_by_key(|text| Reverse(text.len()));
     let whole = query.to_lowercase();
-    let rest = texts
-        .iter()
-        .fold(whole.clone(), |rest, text| rest.replace(text, " "));
-    match rest != whole
-        && rest
-            .split_whitespace()
-            .any(|word| CIRCUMSTANCES.contains(&word))
-    {
+    let rest = texts.iter().fold(whole.clone(), |rest, text| rest.replace(text, " "));
+    match rest != whole && rest.split_whitespace().any(|word| CIRCUMSTANCES.contains(&word)) {
         true => rest,
         false => String::new(),
     }
@@ -123,10 +96,7 @@ pub(super) fn rest(query: &str, entries: &[RunbookEntry]) -> String {
 impl RunbookEntry {
     /// How many of its error texts occur in a lowercase text.
     fn errors_in(&self, text: &str) -> usize {
-        self.errors
-            .iter()
-            .filter(|error| text.contains(&error.to_lowercase()))
-            .count()
+        self.errors.iter().filter(|error| text.contains(&error.to_lowercase())).count()
     }
 
     /// Whether the entry or its lesson has every word of a lowercase query, in any inflection.
@@ -140,19 +110,13 @@ impl RunbookEntry {
         }
         let text = texts.join(" ").to_lowercase();
         query.split_whitespace().all(|word| {
-            let stem = ["ing", "ed", "s"]
-                .into_iter()
-                .find_map(|ending| word.strip_suffix(ending));
+            let stem = ["ing", "ed", "s"].into_iter().find_map(|ending| word.strip_suffix(ending));
             text.contains(stem.unwrap_or(word))
         })
     }
 
     fn mentions(&self, words: &str) -> bool {
-        let mut texts = self
-            .errors
-            .iter()
-            .copied()
-            .chain([self.title.as_str(), &self.explanation]);
+        let mut texts = self.errors.iter().copied().chain([self.title.as_str(), &self.explanation]);
         texts.any(|text| text.to_lowercase().contains(words))
     }
 }

@@ -34,46 +34,26 @@ pub struct RunbookMatches {
 #[must_use]
 pub fn search_runbook(query: &str, locale: Locale) -> RunbookMatches {
     let (query, all) = (query.trim(), entries(locale));
-    if let Some(entry) = all
-        .iter()
-        .find(|entry| entry.id.eq_ignore_ascii_case(query))
-    {
-        return RunbookMatches {
-            entries: vec![entry.clone()],
-            is_guess: false,
-        };
+    if let Some(entry) = all.iter().find(|entry| entry.id.eq_ignore_ascii_case(query)) {
+        return RunbookMatches { entries: vec![entry.clone()], is_guess: false };
     }
     if query.is_empty() {
-        return RunbookMatches {
-            entries: all.to_vec(),
-            is_guess: false,
-        };
+        return RunbookMatches { entries: all.to_vec(), is_guess: false };
     }
     let system = terms::named_system(query);
     let mut found = search(query, system, locale);
     // People who run kaas call it Kafka too.
     if system == Some(System::Kaas) {
-        found
-            .entries
-            .iter_mut()
-            .for_each(RunbookEntry::narrow_to_kaas);
+        found.entries.iter_mut().for_each(RunbookEntry::narrow_to_kaas);
     }
     found
 }
 
 fn search(query: &str, system: Option<System>, locale: Locale) -> RunbookMatches {
     let (all, ranking) = (entries(locale), question::rank(query, system));
-    let answers = Vec::from_iter(
-        ranking
-            .best
-            .iter()
-            .filter_map(|index| all.get(*index).cloned()),
-    );
+    let answers = Vec::from_iter(ranking.best.iter().filter_map(|index| all.get(*index).cloned()));
     let Some(mut found) = error_text::lookup(query, system, all, locale) else {
-        return RunbookMatches {
-            entries: answers,
-            is_guess: ranking.is_guess,
-        };
+        return RunbookMatches { entries: answers, is_guess: ranking.is_guess };
     };
     // An error has many causes, and the rest of the question can say which.
     let rest = question::rank(&error_text::rest(query, all), system).best;
@@ -85,18 +65,11 @@ fn search(query: &str, system: Option<System>, locale: Locale) -> RunbookMatches
     }
     // An error without a remedy may be only a detail of the question.
     if !ranking.is_guess
-        && !found
-            .iter()
-            .any(|entry| entry.has_steps() && entry.scope.admits(system))
+        && !found.iter().any(|entry| entry.has_steps() && entry.scope.admits(system))
     {
         found.extend(answers);
     }
     found.sort_by_key(|entry| !entry.scope.admits(system));
-    let is_guess = found
-        .first()
-        .is_some_and(|first| !first.scope.admits(system));
-    RunbookMatches {
-        entries: found,
-        is_guess,
-    }
+    let is_guess = found.first().is_some_and(|first| !first.scope.admits(system));
+    RunbookMatches { entries: found, is_guess }
 }

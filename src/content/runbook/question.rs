@@ -72,11 +72,7 @@ pub(super) struct Ranking {
 
 /// The question's language decides which texts are searched.
 pub(super) fn rank(question: &str, system: Option<System>) -> Ranking {
-    let index = if question.contains(is_chinese) {
-        &CHINESE
-    } else {
-        &ENGLISH
-    };
+    let index = if question.contains(is_chinese) { &CHINESE } else { &ENGLISH };
     let mut units = Stems::new().units(question);
     units.truncate(UNITS_MAX);
     let is_word = units.len() == 1 && question.chars().all(char::is_alphabetic);
@@ -93,11 +89,7 @@ pub(super) fn rank(question: &str, system: Option<System>) -> Ranking {
     let phrase = question.to_lowercase();
     let parts = index.entries.iter().zip(summaries).zip(texts);
     let scores = parts.map(|((own, summary), text)| {
-        let matching = own
-            .lines
-            .iter()
-            .zip(&mut lines)
-            .filter(|(_, score)| *score > 0.0);
+        let matching = own.lines.iter().zip(&mut lines).filter(|(_, score)| *score > 0.0);
         let (closest, covered) = matching.fold((0.0, 0.0), |(closest, most), (line, score)| {
             (score.max(closest), covered(&weights, line).max(most))
         });
@@ -121,21 +113,11 @@ pub(super) fn rank(question: &str, system: Option<System>) -> Ranking {
             best.push((position, own));
         }
     }
-    let share = COVERED_MIN
-        * if question.contains(is_chinese) {
-            CHINESE_FACTOR
-        } else {
-            1.0
-        };
+    let share = COVERED_MIN * if question.contains(is_chinese) { CHINESE_FACTOR } else { 1.0 };
     let is_guess = best.first().is_some_and(|(_, first)| {
-        f32::midpoint(
-            covered(&weights, &first.summary),
-            first.covered_by_line(&weights),
-        ) < share
+        f32::midpoint(covered(&weights, &first.summary), first.covered_by_line(&weights)) < share
     });
-    let closest = best
-        .first()
-        .map_or(0.0, |(_, first)| first.covered_by_line(&weights));
+    let closest = best.first().map_or(0.0, |(_, first)| first.covered_by_line(&weights));
     Ranking {
         best: best.into_iter().map(|(position, _)| position).collect(),
         is_guess,
@@ -198,10 +180,7 @@ impl Indexed {
 
     /// How much of a question its closest line has.
     fn covered_by_line(&self, weights: &[Weighted<'_>]) -> f32 {
-        self.lines
-            .iter()
-            .map(|line| covered(weights, line))
-            .fold(0.0, f32::max)
+        self.lines.iter().map(|line| covered(weights, line)).fold(0.0, f32::max)
     }
 }
 
@@ -245,10 +224,7 @@ impl Index {
             (all / (SMOOTHING + f32::from(counts.copied().max().unwrap_or(0)))).ln()
         };
         let total: f32 = words.iter().map(rarity).sum();
-        words
-            .iter()
-            .map(|word| (word, rarity(word) / total))
-            .collect()
+        words.iter().map(|word| (word, rarity(word) / total)).collect()
     }
 
     /// The known term that a mistyped word stands for, or that an unfinished one begins if it is the whole question.
@@ -275,16 +251,12 @@ impl Index {
     /// question names a system or one of their concepts.
     fn understands(&self, words: &[Word], question: &str) -> bool {
         let is_of_field = words.iter().flatten().any(|term| is_of_kafka(term))
-            || ["kafka", "kaas"]
-                .iter()
-                .any(|name| question.to_lowercase().contains(name));
+            || ["kafka", "kaas"].iter().any(|name| question.to_lowercase().contains(name));
         let least = if is_of_field { 2 } else { 3 };
         self.entries.iter().any(|entry| {
             let shared = words.iter().filter(|word| has(&entry.summary, word));
             shared.count() >= least
-                || words
-                    .iter()
-                    .all(|word| has(&entry.summary, word) || has(&entry.text, word))
+                || words.iter().all(|word| has(&entry.summary, word) || has(&entry.text, word))
         })
     }
 }
@@ -298,10 +270,7 @@ fn vocabulary(entries: &[Indexed]) -> BTreeMap<String, u16> {
     let count = |(term, mut positions): (&String, Vec<Option<usize>>)| {
         positions.retain(Option::is_some);
         positions.dedup();
-        (
-            term.clone(),
-            u16::try_from(positions.len()).unwrap_or(u16::MAX),
-        )
+        (term.clone(), u16::try_from(positions.len()).unwrap_or(u16::MAX))
     };
     grouped(uses).into_iter().map(count).collect()
 }
@@ -330,11 +299,7 @@ impl Field {
         for (position, document) in corpus.iter().enumerate() {
             scorer.upsert(&position, embedder.embed(document));
         }
-        Self {
-            embedder,
-            scorer,
-            count: corpus.len(),
-        }
+        Self { embedder, scorer, count: corpus.len() }
     }
 
     fn scores(&self, terms: &str) -> Vec<f32> {
@@ -349,11 +314,6 @@ fn text(entry: &RunbookEntry, locale: Locale) -> String {
     let mut parts = vec![entry.explanation.as_str()];
     parts.extend(&entry.errors);
     parts.extend(steps.iter().chain(&entry.checks).map(String::as_str));
-    parts.extend(
-        entry
-            .lesson
-            .and_then(crate::lesson)
-            .map(|lesson| lesson.title.get(locale)),
-    );
+    parts.extend(entry.lesson.and_then(crate::lesson).map(|lesson| lesson.title.get(locale)));
     parts.join(" ")
 }

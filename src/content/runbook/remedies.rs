@@ -138,10 +138,7 @@ pub(super) const TASKS: &[Task] = &[
                 Run(NEGATIVE_LAG_RESET, Reset(ResetTo::PartitionStart)),
                 Say(TASK_START),
             ],
-            kaas: &[
-                Run(NEGATIVE_LAG_CHECK_KAAS, Group("")),
-                Follow(RESET_ON_KAAS),
-            ],
+            kaas: &[Run(NEGATIVE_LAG_CHECK_KAAS, Group("")), Follow(RESET_ON_KAAS)],
         },
     },
 ];
@@ -188,11 +185,9 @@ pub(crate) fn of_lesson(name: &str) -> Option<Remedy> {
                 kaas: &[Say(LESSON_NO_NEW_PROTOCOL)],
             });
         }
-        "cooperative-rebalance" => &[
-            Say(LESSON_COOPERATIVE),
-            Say(LESSON_SHORT_BATCHES),
-            Say(LESSON_COMMIT_COOPERATIVE),
-        ],
+        "cooperative-rebalance" => {
+            &[Say(LESSON_COOPERATIVE), Say(LESSON_SHORT_BATCHES), Say(LESSON_COMMIT_COOPERATIVE)]
+        }
         "coordinator-failover" => &[Say(LESSON_FIND_COORDINATOR), Say(LESSON_SLOW_LOAD)],
         "crash-against-drain" => &[
             Run(LESSON_SAVE_EACH_TIME, Snapshot),
@@ -209,22 +204,18 @@ pub(crate) fn of_lesson(name: &str) -> Option<Remedy> {
         "first-entry-moves-the-group" | "quiet-group-loses-its-entry" => {
             &[Say(LESSON_REJOIN), Say(LESSON_UPGRADE)]
         }
-        "five-minute-rebalance" => &[
-            Say(LESSON_STOP_SLOW),
-            Say(LESSON_FEWER_RECORDS),
-            Say(LESSON_PAUSE),
-        ],
+        "five-minute-rebalance" => {
+            &[Say(LESSON_STOP_SLOW), Say(LESSON_FEWER_RECORDS), Say(LESSON_PAUSE)]
+        }
         "heartbeats" => &[Say(LESSON_FIND_PAUSE), Say(LESSON_SESSION)],
         "leader-dies-before-it-assigns" => &[Say(LESSON_WAIT_FOR_LEADER), Say(LESSON_CLOSE)],
         "modulus-over-alive-brokers" => &[Say(LESSON_STABLE_FIRST), Say(LESSON_UPGRADE)],
         "normal-rebalance" => &[Say(LESSON_NORMAL)],
         "offsets-and-lag" => &[Say(LESSON_START_AGAIN)],
         "one-consumer-per-partition" => &[Say(LESSON_MORE_PARTITIONS)],
-        "resuming-from-a-commit" => &[
-            Say(LESSON_IDEMPOTENT),
-            Say(LESSON_COMMIT_OFTEN),
-            Say(LESSON_RETENTION),
-        ],
+        "resuming-from-a-commit" => {
+            &[Say(LESSON_IDEMPOTENT), Say(LESSON_COMMIT_OFTEN), Say(LESSON_RETENTION)]
+        }
         "stale-view-of-a-broker" => &[Say(LESSON_DELETE_ISOLATED), Say(LESSON_REJOIN)],
         "static-member-restarts" => {
             return Some(Remedy::BySystem {

@@ -25,10 +25,7 @@ pub(super) fn of(id: &str) -> &'static Symptoms {
 fn parse(text: &'static str) -> Symptoms {
     let mut own = Symptoms::default();
     for line in text.lines().filter(|line| !line.is_empty()) {
-        match line
-            .strip_prefix('`')
-            .and_then(|rest| rest.strip_suffix('`'))
-        {
+        match line.strip_prefix('`').and_then(|rest| rest.strip_suffix('`')) {
             Some(error) => own.errors.push(error),
             None => own.lines.push(line),
         }

@@ -22,15 +22,7 @@ const NEGATIONS: [&str; 6] = ["not", "no", "never", "cannot", "without", "longer
 const STATES: [&str; 5] = ["aliv", "healthi", "readi", "stabl", "sync"];
 /// The words that only a question about kaas has, and the same for Apache Kafka.
 const OF_KAAS: [&str; 4] = ["kaas", "assignment.json", "pinned", "lease"];
-const OF_KAFKA: [&str; 7] = [
-    "apache",
-    "isr",
-    "kafka",
-    "kraft",
-    "msk",
-    "strimzi",
-    "zookeeper",
-];
+const OF_KAFKA: [&str; 7] = ["apache", "isr", "kafka", "kraft", "msk", "strimzi", "zookeeper"];
 /// Beside one of these, "Kafka" names a client, which kaas serves too.
 const CLIENTS: [&str; 5] = ["client", "confluent", "connect", "spring", "streams"];
 
@@ -39,20 +31,13 @@ pub(super) type Word = Vec<String>;
 
 /// The phrases of `synonyms.txt`, by their first unit.
 static PHRASES: LazyLock<Lookup<String, Vec<Phrase>>> = LazyLock::new(|| {
-    let rows = include_str!("synonyms.txt")
-        .lines()
-        .filter(|line| !line.starts_with('#'));
+    let rows = include_str!("synonyms.txt").lines().filter(|line| !line.starts_with('#'));
     let (mut phrases, mut stems) = (BTreeMap::<_, Vec<_>>::new(), Stems::new());
     for (concept, texts) in rows.filter_map(|row| row.split_once(": ")) {
         for units in texts.split(", ").map(|text| stems.units(text)) {
-            let (first, concept) = (
-                units.first().cloned().unwrap_or_default(),
-                format!("@{concept}"),
-            );
-            phrases
-                .entry(first)
-                .or_default()
-                .push(Phrase { units, concept });
+            let (first, concept) =
+                (units.first().cloned().unwrap_or_default(), format!("@{concept}"));
+            phrases.entry(first).or_default().push(Phrase { units, concept });
         }
     }
     phrases.into_iter().collect()
@@ -89,8 +74,7 @@ pub(super) fn is_of_kafka(term: &str) -> bool {
         "static",
         "topic",
     ];
-    term.strip_prefix('@')
-        .is_some_and(|concept| concepts.contains(&concept))
+    term.strip_prefix('@').is_some_and(|concept| concepts.contains(&concept))
 }
 
 /// The system that a question is about, if it names exactly one.
@@ -101,10 +85,7 @@ pub(super) fn named_system(question: &str) -> Option<System> {
     let words = Vec::from_iter(words.map(|word| word.trim_matches('.')));
     let has = |known: &[&str]| words.iter().any(|word| known.contains(word));
     let has_broker = words.iter().any(|word| word.starts_with("kaas-"));
-    match (
-        has(&OF_KAAS) || has_broker,
-        has(&OF_KAFKA) && !has(&CLIENTS),
-    ) {
+    match (has(&OF_KAAS) || has_broker, has(&OF_KAFKA) && !has(&CLIENTS)) {
         (true, false) => Some(System::Kaas),
         (false, true) => Some(System::Kafka),
         _ => None,
@@ -125,10 +106,8 @@ pub(super) fn words_of(units: &[String]) -> Vec<Word> {
             .into_iter()
             .flatten()
             .filter(|phrase| rest.starts_with(&phrase.units));
-        let mut word = Word::from_iter(
-            own.into_iter()
-                .chain(phrases.map(|phrase| phrase.concept.clone())),
-        );
+        let mut word =
+            Word::from_iter(own.into_iter().chain(phrases.map(|phrase| phrase.concept.clone())));
         word.dedup();
         let before = at.checked_sub(1).and_then(|before| units.get(before));
         if before.is_some_and(|before| NEGATIONS.contains(&&**before)) {
@@ -146,12 +125,7 @@ pub(super) struct Stems(Lookup<String, Option<String>>);
 
 impl Stems {
     pub(super) fn new() -> Self {
-        Self(
-            STOP_WORDS
-                .split_whitespace()
-                .map(|word| (word.to_owned(), None))
-                .collect(),
-        )
+        Self(STOP_WORDS.split_whitespace().map(|word| (word.to_owned(), None)).collect())
     }
 
     /// The stems of the English words and the single Chinese characters. Names in code are divided into their words.
@@ -163,10 +137,7 @@ impl Stems {
                 stem
             })
         };
-        spaced(text)
-            .split_ascii_whitespace()
-            .filter_map(stem)
-            .collect()
+        spaced(text).split_ascii_whitespace().filter_map(stem).collect()
     }
 }
 
@@ -175,14 +146,10 @@ fn spaced(text: &str) -> String {
     let mut spaced = String::new();
     let mut previous = ' ';
     // The release of kaas says nothing about the problem.
-    let text = Version::ALL.iter().fold(text.to_owned(), |text, version| {
-        text.replace(version.as_str(), " ")
-    });
-    for mark in text
-        .replace(['’', '\''], "'")
-        .replace("n't", "_not")
-        .chars()
-    {
+    let text = Version::ALL
+        .iter()
+        .fold(text.to_owned(), |text, version| text.replace(version.as_str(), " "));
+    for mark in text.replace(['’', '\''], "'").replace("n't", "_not").chars() {
         let starts_word = mark.is_uppercase() && previous.is_lowercase()
             || mark.is_ascii_digit() != previous.is_ascii_digit()
             || is_chinese(mark)

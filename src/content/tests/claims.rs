@@ -27,11 +27,7 @@ fn every_cited_scenario_opens_with_its_groups_and_still_passes() {
         };
         let scenario = scenario::parse(scenario).unwrap().with_expected_groups();
         let name = &scenario.head.name;
-        assert_eq!(
-            scenario::run(&scenario, None).outcome(),
-            Outcome::Passed,
-            "{name}"
-        );
+        assert_eq!(scenario::run(&scenario, None).outcome(), Outcome::Passed, "{name}");
         let session = Session::open(&scenario, None).unwrap().finish().unwrap();
         assert_eq!(session.primary().skipped(), [], "{name}");
     }
@@ -48,9 +44,7 @@ fn every_document_is_embedded() {
 #[test]
 fn every_claim_scenario_is_cited() {
     for file in files("scenarios/claims") {
-        let check = Check::Scenario {
-            scenario: read(&file),
-        };
+        let check = Check::Scenario { scenario: read(&file) };
         let mut evidence = claims().flat_map(|claim| &claim.evidence);
         assert!(evidence.any(|item| item.check == check), "{file:?}");
     }
@@ -122,10 +116,7 @@ fn claims_are_translated_and_have_unique_ids() {
 pub fn assert_translated(Translated { en, zh }: &Translated) {
     let is_chinese = |text: &str| text.chars().any(|c| ('\u{4e00}'..='\u{9fff}').contains(&c));
     let backticks = [en, zh].map(|text| text.matches('`').count());
-    assert!(
-        backticks[0] % 2 == 0 && backticks[0] == backticks[1],
-        "{en}"
-    );
+    assert!(backticks[0] % 2 == 0 && backticks[0] == backticks[1], "{en}");
     assert!(!en.is_empty() && !is_chinese(en), "{en}");
     assert!(is_chinese(zh), "{zh}");
 }
@@ -156,12 +147,7 @@ fn the_claims_reference_is_up_to_date() {
         treated as a claim that the goal is met.\n\n\
         A scenario used as evidence must also be listed in `src/content/examples.txt`.",
         "Document",
-        [
-            "Holds.",
-            "Holds with conditions.",
-            "False.",
-            "Not modelled.",
-        ],
+        ["Holds.", "Holds with conditions.", "False.", "Not modelled."],
     );
     generated_page("CLAIMS", Locale::English, "`src/content/claims/`", &english);
     let chinese = reference(

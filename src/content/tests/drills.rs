@@ -32,9 +32,7 @@ fn only_fixes_for_the_cause_work() {
             _ => &["restart-consumer"],
         };
         let fixes = drill.fixes().into_iter().map(|(fix, _)| fix);
-        let working: Vec<_> = fixes
-            .filter(|fix| drill.try_fix(*fix).unwrap().resolved)
-            .collect();
+        let working: Vec<_> = fixes.filter(|fix| drill.try_fix(*fix).unwrap().resolved).collect();
         if working.is_empty() || working.iter().any(|fix| !expected.contains(&fix.id())) {
             failures.push((seed, drill.cause(), working));
         }
@@ -65,13 +63,7 @@ fn the_evidence_has_a_clue_and_the_choices_do_not() {
             failures.push((seed, clue));
         }
         causes.insert(drill.cause());
-        positions.insert(
-            drill
-                .causes()
-                .iter()
-                .position(|cause| *cause == drill.cause())
-                .unwrap(),
-        );
+        positions.insert(drill.causes().iter().position(|cause| *cause == drill.cause()).unwrap());
     }
     assert_eq!(failures, []);
     assert_eq!((causes.len(), positions.len()), (11, 5));
@@ -113,12 +105,10 @@ fn is_solved_by(drill: &LabDrill, step: Value) -> bool {
 #[test]
 fn a_drill_whose_alert_is_about_records_repeats_or_skips_some() {
     let drills = (0..=2 * ROUND).map(|seed| (seed, Drill::new(seed).unwrap()));
-    let about_records = Vec::from_iter(drills.filter(|(_, drill)| {
-        drill
-            .briefing()
-            .text()
-            .contains("processed twice or not at all")
-    }));
+    let about_records =
+        Vec::from_iter(drills.filter(|(_, drill)| {
+            drill.briefing().text().contains("processed twice or not at all")
+        }));
     assert!(about_records.len() >= 6);
     for (seed, drill) in about_records {
         let file = scenario::parse(&drill.scenario().to_string()).unwrap();
@@ -142,11 +132,7 @@ fn a_drill_whose_commits_stop_has_a_growing_lag() {
         let healthy = 50 * u64::try_from(history.rows.len()).unwrap();
         assert!(lag.peak() > 3 * healthy, "drill {seed}: {}", lag.peak());
         let has_recovered = lag.samples.last().unwrap().1.lag <= healthy;
-        assert_eq!(
-            has_recovered,
-            drill.cause() == Cause::CoordinatorLoading,
-            "drill {seed}"
-        );
+        assert_eq!(has_recovered, drill.cause() == Cause::CoordinatorLoading, "drill {seed}");
     }
 }
 
@@ -154,16 +140,10 @@ fn a_drill_whose_commits_stop_has_a_growing_lag() {
 fn a_fix_says_that_it_recovers_no_skipped_record() {
     let unrecovered = |cause| {
         let mut drills = (1..=ROUND).map(|seed| Drill::new(seed).unwrap());
-        drills
-            .find(|drill| drill.cause() == cause)
-            .unwrap()
-            .unrecovered()
+        drills.find(|drill| drill.cause() == cause).unwrap().unrecovered()
     };
     assert!(
-        unrecovered(Cause::OffsetsExpired)
-            .unwrap()
-            .text()
-            .contains("recovers none of the 51,")
+        unrecovered(Cause::OffsetsExpired).unwrap().text().contains("recovers none of the 51,")
     );
     assert_eq!(unrecovered(Cause::PollTimeout), None);
 }

@@ -19,9 +19,7 @@ fn drills() -> impl Iterator<Item = KaasDrill> {
 /// The actions that the product's own steps stand for.
 fn advised(drill: &KaasDrill) -> Vec<DrillAction> {
     let steps = drill.diagnosis().unwrap().steps;
-    let main = steps
-        .iter()
-        .filter(|step| step.is_shown() && !step.is_alternative);
+    let main = steps.iter().filter(|step| step.is_shown() && !step.is_alternative);
     main.filter_map(|step| {
         let action = step.action.text();
         let says = |words| action.contains(words);
@@ -50,11 +48,7 @@ fn the_steps_of_the_product_solve_each_drill_and_doing_nothing_solves_none() {
             outcome.verdict.text()
         );
         let file = scenario::parse(&outcome.scenario.to_string()).unwrap();
-        assert_eq!(
-            scenario::run(&file, None).outcome(),
-            Outcome::Passed,
-            "{cause:?}"
-        );
+        assert_eq!(scenario::run(&file, None).outcome(), Outcome::Passed, "{cause:?}");
         assert!(!drill.attempt(&[]).unwrap().is_solved, "{cause:?}");
     }
 }
@@ -62,18 +56,8 @@ fn the_steps_of_the_product_solve_each_drill_and_doing_nothing_solves_none() {
 #[test]
 fn the_tempting_action_skips_records_or_does_not_help() {
     let cases: [(_, &[_], _, _); 8] = [
-        (
-            KaasCause::OffsetLost,
-            &[StopConsumers, StartConsumers],
-            false,
-            "were skipped",
-        ),
-        (
-            KaasCause::OffsetLost,
-            &[RestoreOffsets],
-            false,
-            "were skipped",
-        ),
+        (KaasCause::OffsetLost, &[StopConsumers, StartConsumers], false, "were skipped"),
+        (KaasCause::OffsetLost, &[RestoreOffsets], false, "were skipped"),
         (
             KaasCause::OffsetLost,
             &[StopConsumers, PutFileBack, StartConsumers],
@@ -86,30 +70,15 @@ fn the_tempting_action_skips_records_or_does_not_help() {
             false,
             "still cannot commit",
         ),
-        (
-            KaasCause::BrokerNotReady,
-            &[NewAssignment],
-            false,
-            "still cannot commit",
-        ),
-        (
-            KaasCause::OffsetsFileRefused,
-            &[DeletePod],
-            false,
-            "still cannot commit",
-        ),
+        (KaasCause::BrokerNotReady, &[NewAssignment], false, "still cannot commit"),
+        (KaasCause::OffsetsFileRefused, &[DeletePod], false, "still cannot commit"),
         (
             KaasCause::OffsetsFileRefused,
             &[StopConsumers, RestoreOffsets, StartConsumers],
             false,
             "still cannot commit",
         ),
-        (
-            KaasCause::KaasNoCurrentController,
-            &[DeletePod],
-            false,
-            "still keeps changing",
-        ),
+        (KaasCause::KaasNoCurrentController, &[DeletePod], false, "still keeps changing"),
     ];
     for (cause, actions, skips_more, verdict) in cases {
         let drill = drill(cause);
@@ -119,20 +88,15 @@ fn the_tempting_action_skips_records_or_does_not_help() {
             "{cause:?} {actions:?}: {}",
             tried.verdict.text()
         );
-        assert_eq!(
-            tried.skipped > untouched.skipped,
-            skips_more,
-            "{cause:?} {actions:?}"
-        );
+        assert_eq!(tried.skipped > untouched.skipped, skips_more, "{cause:?} {actions:?}");
     }
 }
 
 #[test]
 fn neither_a_damaged_file_nor_a_move_to_a_fresh_broker_skips_records() {
-    for (cause, action) in [
-        (KaasCause::OffsetsFileRefused, PutFileBack),
-        (KaasCause::BrokerNotReady, DeletePod),
-    ] {
+    for (cause, action) in
+        [(KaasCause::OffsetsFileRefused, PutFileBack), (KaasCause::BrokerNotReady, DeletePod)]
+    {
         let outcome = drill(cause).attempt(&[action]).unwrap();
         assert!(outcome.is_solved && outcome.skipped == 0, "{cause:?}");
     }
@@ -146,10 +110,7 @@ fn each_seed_keeps_its_cause_and_its_solution_and_names_its_release() {
         (KaasCause::OffsetLost, around(RestoreOffsets)),
         (KaasCause::EntryNamesDeadBroker, around(NewAssignment)),
         (KaasCause::BrokerNotReady, around(DeletePod)),
-        (
-            KaasCause::OffsetsFileRefused,
-            vec![PutFileBack, StartConsumers],
-        ),
+        (KaasCause::OffsetsFileRefused, vec![PutFileBack, StartConsumers]),
         (KaasCause::KaasNoCurrentController, vec![RepairApi]),
     ];
     for (drill, (cause, actions)) in drills().zip(linked) {
@@ -168,18 +129,12 @@ fn a_restore_repeats_the_records_since_the_snapshot() {
         .attempt(&[StopConsumers, RestoreOffsets, StartConsumers])
         .unwrap();
     // Two partitions get 10 records a second. The snapshot is from 40 s, and the consumers stop at 130 s.
-    assert!(
-        (1700..=2000).contains(&outcome.repeated),
-        "{}",
-        outcome.repeated
-    );
+    assert!((1700..=2000).contains(&outcome.repeated), "{}", outcome.repeated);
 }
 
 #[test]
 fn an_action_that_the_model_cannot_run_says_so() {
-    let outcome = drill(KaasCause::KaasNoCurrentController)
-        .attempt(&[RepairApi])
-        .unwrap();
+    let outcome = drill(KaasCause::KaasNoCurrentController).attempt(&[RepairApi]).unwrap();
     assert!(outcome.remarks[0].text().contains("cannot run that repair"));
 }
 
@@ -190,14 +145,9 @@ fn every_pair_of_actions_runs_without_a_rejected_step() {
             .iter()
             .flat_map(|one| DrillAction::ALL.iter().map(move |next| (*one, *next)))
         {
-            let file = scenario::parse(
-                &drill
-                    .attempt(&[first, second])
-                    .unwrap()
-                    .scenario
-                    .to_string(),
-            )
-            .unwrap();
+            let file =
+                scenario::parse(&drill.attempt(&[first, second]).unwrap().scenario.to_string())
+                    .unwrap();
             assert_eq!(
                 scenario::run(&file, None).outcome(),
                 Outcome::Passed,
@@ -263,17 +213,9 @@ fn an_action_that_recovers_nothing_or_takes_a_risk_says_so() {
             "recovers nothing",
         ),
         (KaasCause::BrokerNotReady, &[NewAssignment], "does not help"),
-        (
-            KaasCause::EntryNamesDeadBroker,
-            &[NewAssignment],
-            "can then rewind or erase offsets",
-        ),
+        (KaasCause::EntryNamesDeadBroker, &[NewAssignment], "can then rewind or erase offsets"),
         (KaasCause::BrokerNotReady, &[DeletePod], "stale cache"),
-        (
-            KaasCause::OffsetsFileRefused,
-            &[StopConsumers, RestoreOffsets],
-            "cannot read",
-        ),
+        (KaasCause::OffsetsFileRefused, &[StopConsumers, RestoreOffsets], "cannot read"),
     ] {
         let remarks = drill(cause).attempt(actions).unwrap().remarks;
         assert!(remarks[0].text().contains(remark), "{cause:?}");

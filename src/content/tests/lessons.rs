@@ -28,12 +28,7 @@ fn each_wrong_answer_is_explained() {
         let correct = lesson.correct_answer().unwrap();
         for (index, answer) in lesson.answers.iter().enumerate() {
             let why = answer.why_wrong();
-            assert_eq!(
-                why.is_none(),
-                Some(index) == correct,
-                "{} {index}",
-                lesson.name
-            );
+            assert_eq!(why.is_none(), Some(index) == correct, "{} {index}", lesson.name);
             why.into_iter().for_each(assert_translated);
         }
     }
@@ -151,13 +146,8 @@ fn every_file_is_embedded_under_its_name() {
 #[test]
 fn lessons_are_translated() {
     for lesson in lessons() {
-        let texts = [
-            &lesson.title,
-            &lesson.symptom,
-            &lesson.cause,
-            &lesson.remedy,
-            &lesson.question,
-        ];
+        let texts =
+            [&lesson.title, &lesson.symptom, &lesson.cause, &lesson.remedy, &lesson.question];
         for text in texts.into_iter().chain(&lesson.checks) {
             assert_translated(text);
         }

@@ -44,10 +44,7 @@ fn all_advice() -> Vec<(String, String)> {
         let messages = orrery_analysis::keys::translations(Catalogue::Core).unwrap();
         texts.push(messages.format(id, locale, &[]).unwrap());
         for keeper in ["Druid", "Spark", "Flink"] {
-            let facts = Facts {
-                offset_keeper: Some(keeper),
-                ..Facts::default()
-            };
+            let facts = Facts { offset_keeper: Some(keeper), ..Facts::default() };
             for step in advice(Cause::OffsetOutOfRange, &facts) {
                 texts.push(step.text_in(locale));
             }
@@ -83,8 +80,7 @@ fn lists(id: &str, locale: Locale) -> Vec<String> {
     let steps = steps_of(id, None, locale);
     let lists = steps.chunk_by(|(one, _), (next, _)| one == next);
     let text = |list: &[(String, String)]| {
-        list.iter()
-            .fold(list[0].0.clone(), |text, (_, step)| text + " " + step)
+        list.iter().fold(list[0].0.clone(), |text, (_, step)| text + " " + step)
     };
     lists.map(text).collect()
 }
@@ -192,12 +188,7 @@ fn kafka_go_is_reset_after_its_topic_is_recreated() {
 
 #[test]
 fn a_static_member_with_an_added_topic_needs_a_forced_rebalance() {
-    let english = [
-        "stay unassigned",
-        "earliest offset",
-        "skips the records",
-        "force a rebalance",
-    ];
+    let english = ["stay unassigned", "earliest offset", "skips the records", "force a rebalance"];
     let chinese = ["下一次重平衡才被分配", "跳过", "强制重平衡"];
     for id in ["member-churn", "unclean-shutdown"] {
         for setting in [
@@ -209,12 +200,7 @@ fn a_static_member_with_an_added_topic_needs_a_forced_rebalance() {
             assert_remedies(id, setting, &english, &chinese);
         }
     }
-    assert_remedies(
-        "static-member-restarts",
-        "`session.timeout.ms`",
-        &english,
-        &chinese,
-    );
+    assert_remedies("static-member-restarts", "`session.timeout.ms`", &english, &chinese);
     for (locale, words) in [(Locale::English, english[0]), (Locale::Chinese, chinese[0])] {
         let explanation = runbook("metadata-changed", locale).remove(0).explanation;
         assert!(explanation.contains(words), "{explanation}");
@@ -234,12 +220,7 @@ fn a_commit_on_revocation_catches_failures_and_is_not_made_for_lost_partitions()
 
 #[test]
 fn a_commit_without_offsets_says_that_it_can_lose_records() {
-    assert_all_advice(
-        r"commitSync\(\)|`commit\(\)`",
-        5,
-        &[r"\b(lose|loses|lost)\b"],
-        &["丢失"],
-    );
+    assert_all_advice(r"commitSync\(\)|`commit\(\)`", 5, &[r"\b(lose|loses|lost)\b"], &["丢失"]);
 }
 
 #[test]
@@ -271,10 +252,7 @@ fn a_broker_of_an_unknown_system_is_restarted_with_the_warning_for_kaas() {
         (Cause::CoordinatorUnavailable, Detail::SameBrokerRefuses),
         (Cause::BrokerUnreachable, Detail::LoopbackAddress),
     ] {
-        let facts = Facts {
-            detail: Some(detail),
-            ..Facts::default()
-        };
+        let facts = Facts { detail: Some(detail), ..Facts::default() };
         let steps = advice(cause, &facts);
         for (locale, words) in LOCALES.into_iter().zip(["save the offsets", "保存 Offset"]) {
             let text = String::from_iter(steps.iter().map(|step| step.text_in(locale)));

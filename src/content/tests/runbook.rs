@@ -13,10 +13,7 @@ use orrery_testing::{generated_page, read, tests};
 use super::{remedies, steps_of};
 
 fn ids(query: &str) -> Vec<&'static str> {
-    runbook(query, Locale::English)
-        .iter()
-        .map(|entry| entry.id)
-        .collect()
+    runbook(query, Locale::English).iter().map(|entry| entry.id).collect()
 }
 
 #[test]
@@ -71,13 +68,8 @@ fn what_people_see_leads_to_its_cause() {
         ("one-consumer-per-partition", "idle"),
         ("one-consumer-per-partition", "uneven"),
     ];
-    let wrong = cases
-        .iter()
-        .filter(|(id, query)| ids(query).first() != Some(id));
-    assert_eq!(
-        Vec::from_iter(wrong.map(|(_, query)| (*query, ids(query)))),
-        []
-    );
+    let wrong = cases.iter().filter(|(id, query)| ids(query).first() != Some(id));
+    assert_eq!(Vec::from_iter(wrong.map(|(_, query)| (*query, ids(query)))), []);
 }
 
 #[test]
@@ -87,14 +79,8 @@ fn a_question_finds_an_entry_that_answers_it_among_the_first_three() {
     assert_eq!(questions.len(), 10);
     let own = [
         ("lag keeps growing on one partition only", "poison-record"),
-        (
-            "after the weekend the consumer reread the whole topic",
-            "offsets-expired",
-        ),
-        (
-            "reset offsets fails because the group is active",
-            "group-id-shared",
-        ),
+        ("after the weekend the consumer reread the whole topic", "offsets-expired"),
+        ("reset offsets fails because the group is active", "group-id-shared"),
     ];
     let own = own.map(|(question, id)| (question.to_owned(), vec![id.to_owned()]));
     for (question, right) in questions.into_iter().chain(own) {
@@ -147,10 +133,9 @@ fn an_error_without_a_remedy_does_not_hide_the_answer() {
 
 #[test]
 fn an_entry_begins_with_its_usual_remedy() {
-    for (id, start) in [
-        ("poll-timeout", "With Java: Fit each batch"),
-        ("session-timeout", "Check the process"),
-    ] {
+    for (id, start) in
+        [("poll-timeout", "With Java: Fit each batch"), ("session-timeout", "Check the process")]
+    {
         let first = &remedies(id, Locale::English)[0];
         assert!(first.starts_with(start), "{first}");
     }
@@ -159,9 +144,7 @@ fn an_entry_begins_with_its_usual_remedy() {
 #[test]
 fn each_client_has_its_steps_under_its_own_heading() {
     let steps = steps_of("unclean-shutdown", None, Locale::English);
-    let python = steps
-        .iter()
-        .filter(|(_, text)| text.starts_with("Python skips"));
+    let python = steps.iter().filter(|(_, text)| text.starts_with("Python skips"));
     assert_eq!(
         Vec::from_iter(python.map(|(heading, _)| heading)),
         ["With kafka-python", "With aiokafka"]
@@ -181,11 +164,7 @@ fn no_entry_resets_some_partitions_on_kaas_without_a_warning() {
             let is_safe = is_for_kafka
                 || heading_of_list.ends_with("(Apache Kafka)")
                 || text.contains("rewind or erase");
-            assert!(
-                !is_partial || is_safe,
-                "{}: {heading_of_list}: {text}",
-                entry.id
-            );
+            assert!(!is_partial || is_safe, "{}: {heading_of_list}: {text}", entry.id);
         }
     }
 }
@@ -234,10 +213,7 @@ fn every_entry_has_symptoms_in_both_languages_that_find_it() {
 #[test]
 fn an_unknown_member_id_leads_to_timeouts_before_old_kaas() {
     let found = ids("UNKNOWN_MEMBER_ID");
-    assert_eq!(
-        found[..3],
-        ["poll-timeout", "session-timeout", "coordinator-moved"]
-    );
+    assert_eq!(found[..3], ["poll-timeout", "session-timeout", "coordinator-moved"]);
     assert!(found.contains(&"check-that-reads-entries-only"));
 }
 
@@ -279,12 +255,7 @@ fn every_declared_problem_has_one_entry_with_its_steps() {
     let all = ids("");
     assert!(registry::harms().count() > 60);
     for problem in registry::harms() {
-        assert_eq!(
-            all.iter().filter(|id| **id == problem.name).count(),
-            1,
-            "{}",
-            problem.name
-        );
+        assert_eq!(all.iter().filter(|id| **id == problem.name).count(), 1, "{}", problem.name);
         for locale in [Locale::English, Locale::Chinese] {
             let entry = runbook(problem.name, locale).remove(0);
             assert!(
@@ -348,18 +319,8 @@ fn body(locale: Locale, no_error: &str) -> String {
     let mut out = index(&entries, no_error, locale);
     for entry in &entries {
         let mut blocks = entry.blocks(locale);
-        blocks.insert(
-            1,
-            Block::Prose {
-                text: format!("`{}`", entry.id),
-                tone: None,
-            },
-        );
-        out += &format!(
-            "\n<a id=\"{}\"></a>\n\n{}",
-            entry.id,
-            markdown::text(blocks, 2)
-        );
+        blocks.insert(1, Block::Prose { text: format!("`{}`", entry.id), tone: None });
+        out += &format!("\n<a id=\"{}\"></a>\n\n{}", entry.id, markdown::text(blocks, 2));
     }
     out
 }
@@ -383,9 +344,7 @@ fn index(entries: &[RunbookEntry], no_error: &str, locale: Locale) -> String {
     for (error, links) in links_by_error {
         rows.entry(links.join("<br>")).or_default().push(error);
     }
-    rows.iter()
-        .map(|(links, errors)| format!("| {} | {links} |\n", errors.join("<br>")))
-        .collect()
+    rows.iter().map(|(links, errors)| format!("| {} | {links} |\n", errors.join("<br>"))).collect()
 }
 
 #[test]
@@ -401,10 +360,7 @@ fn a_code_finds_what_its_name_finds() {
 fn skipped_records_of_an_added_partition_lead_to_the_entry_about_them() {
     let mut inputs = orrery_diagnose::Inputs::default();
     for name in ["added-a.log", "added-b.log"] {
-        inputs.add(
-            name,
-            read(&tests().join("cases/on-call").join(name)).as_bytes(),
-        );
+        inputs.add(name, read(&tests().join("cases/on-call").join(name)).as_bytes());
     }
     let report = inputs.investigate(orrery_diagnose::Options::default());
     assert_eq!(ids(report.causes[0].runbook_entry()), ["added-partitions"]);
@@ -412,10 +368,9 @@ fn skipped_records_of_an_added_partition_lead_to_the_entry_about_them() {
 
 #[test]
 fn an_entry_begins_with_the_usual_remedy_and_not_that_of_a_rare_variant() {
-    for (id, rare) in [
-        ("session-timeout", "towards one broker"),
-        ("rebalance-timeout", "revocation listener"),
-    ] {
+    for (id, rare) in
+        [("session-timeout", "towards one broker"), ("rebalance-timeout", "revocation listener")]
+    {
         let remedies = remedies(id, Locale::English);
         let position = remedies.iter().position(|text| text.contains(rare));
         assert!(position > Some(0), "{remedies:?}");
@@ -424,10 +379,8 @@ fn an_entry_begins_with_the_usual_remedy_and_not_that_of_a_rare_variant() {
 
 #[test]
 fn a_remedy_for_an_ambiguous_symptom_begins_with_its_condition() {
-    let (stuck, full) = (
-        "group stuck in PreparingRebalance",
-        "__consumer_offsets is filling the disk",
-    );
+    let (stuck, full) =
+        ("group stuck in PreparingRebalance", "__consumer_offsets is filling the disk");
     for (query, index, condition) in [
         (stuck, 0, "If a consumer's `last-poll-seconds-ago`"),
         (full, 0, "If a load is in progress"),
@@ -441,14 +394,9 @@ fn a_remedy_for_an_ambiguous_symptom_begins_with_its_condition() {
 #[test]
 fn the_advice_for_the_framework_of_a_log_comes_before_that_for_other_clients() {
     let mut inputs = orrery_diagnose::Inputs::default();
-    inputs.add(
-        "app.log",
-        read(&tests().join("cases/logs/reports/01/input.log")).as_bytes(),
-    );
+    inputs.add("app.log", read(&tests().join("cases/logs/reports/01/input.log")).as_bytes());
     let cause = inputs.investigate_for_figures().causes.remove(0);
     let steps = steps_of(cause.runbook_entry(), cause.client_name(), Locale::English);
-    let of_client = steps
-        .iter()
-        .find(|(heading, _)| heading.starts_with("With "));
+    let of_client = steps.iter().find(|(heading, _)| heading.starts_with("With "));
     assert_eq!(of_client.unwrap().0, "With Spring Kafka");
 }

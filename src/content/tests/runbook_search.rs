@@ -13,25 +13,13 @@ fn first_three(query: &str) -> Vec<&'static str> {
 
 /// A briefing without its first sentence, of which only the system stays.
 fn alert(briefing: &str) -> String {
-    let (cluster, alert) = briefing
-        .split_once('。')
-        .or_else(|| briefing.split_once(". "))
-        .unwrap();
-    format!(
-        "{} {alert}",
-        if cluster.contains("kaas") {
-            "kaas"
-        } else {
-            "Kafka"
-        }
-    )
+    let (cluster, alert) = briefing.split_once('。').or_else(|| briefing.split_once(". ")).unwrap();
+    format!("{} {alert}", if cluster.contains("kaas") { "kaas" } else { "Kafka" })
 }
 
 #[track_caller]
 fn assert_found(queries: impl IntoIterator<Item = (String, &'static str)>) {
-    let results = queries
-        .into_iter()
-        .map(|(query, id)| (first_three(&query), query, id));
+    let results = queries.into_iter().map(|(query, id)| (first_three(&query), query, id));
     let missed = Vec::from_iter(results.filter(|(found, _, id)| !found.contains(id)));
     assert!(missed.is_empty(), "{missed:#?}");
 }
@@ -60,35 +48,19 @@ fn the_alert_of_each_drill_and_its_system_find_its_cause() {
 fn offsets_that_stand_still_lead_to_each_cause_of_a_missing_coordinator() {
     let mut found = first_three("committed offsets stopped advancing");
     found.sort_unstable();
-    assert_eq!(
-        found,
-        [
-            "broker-not-ready",
-            "coordinator-unavailable",
-            "entry-names-dead-broker"
-        ]
-    );
+    assert_eq!(found, ["broker-not-ready", "coordinator-unavailable", "entry-names-dead-broker"]);
 }
 
 #[test]
 fn the_opposite_case_does_not_lead() {
     for (query, id) in [
         ("broker pod is not ready", "broker-not-ready"),
-        (
-            "pod is ready but the broker is listed as dead",
-            "broker-listed-dead",
-        ),
+        ("pod is ready but the broker is listed as dead", "broker-listed-dead"),
         ("we lost messages after a broker restart", "offset-lost"),
         ("dashboard no longer shows any offsets", "offset-lost"),
         ("how do I restart a broker safely", "offsets-at-risk"),
-        (
-            "move committed offsets to a new consumer group",
-            "move-offsets-to-new-group",
-        ),
-        (
-            "lag stays at 1 on every partition since the producer uses transactions",
-            "lag-of-one",
-        ),
+        ("move committed offsets to a new consumer group", "move-offsets-to-new-group"),
+        ("lag stays at 1 on every partition since the producer uses transactions", "lag-of-one"),
         ("why is LAG below zero, negative lag", "negative-lag"),
     ] {
         assert_eq!(first_three(query)[0], id, "{query}");
@@ -100,10 +72,7 @@ fn an_entry_of_the_other_system_does_not_lead() {
     for (query, other) in [
         ("kafka broker pod is not ready", System::Kaas),
         ("kafka committed offsets stopped advancing", System::Kaas),
-        (
-            "kaas group has no active members and its lag grows",
-            System::Kafka,
-        ),
+        ("kaas group has no active members and its lag grows", System::Kafka),
         ("COORDINATOR_LOAD_IN_PROGRESS on kaas", System::Kafka),
         ("NOT_LEADER_OR_FOLLOWER", System::Kaas),
     ] {
@@ -125,9 +94,7 @@ fn labelled_questions_find_a_right_entry_among_the_first_three() {
     let mut questions: Vec<Question> = serde_json::from_str(&text).unwrap();
     questions.retain(|own| !own.right.is_empty());
     let is_missed = |own: &&Question| {
-        !first_three(&own.query)
-            .iter()
-            .any(|id| own.right.iter().any(|right| right == id))
+        !first_three(&own.query).iter().any(|id| own.right.iter().any(|right| right == id))
     };
     let missed = Vec::from_iter(questions.iter().filter(is_missed).map(|own| &own.query));
     assert_eq!(questions.len(), 324);

@@ -75,12 +75,7 @@ impl Lane {
             }
         }
         let (from, to) = (at, at);
-        self.periods.extend(state.map(|state| Period {
-            state,
-            from,
-            to,
-            partitions,
-        }));
+        self.periods.extend(state.map(|state| Period { state, from, to, partitions }));
     }
 }
 
@@ -106,9 +101,7 @@ pub(super) fn state(line: &Entry<'_>, role: Role, before: Option<State>) -> Opti
         S::MetadataChanged | S::PartitionsChanged | S::SubscriptionChanged => return None,
         S::OffsetFound | S::MemberIdRequired | S::TopicIdChanged | S::Routine => return None,
         _ if line.is_from_broker() || role == Role::Consequence => return None,
-        _ => before
-            .filter(|state| *state == State::NoCoordinator)
-            .unwrap_or(State::Failing),
+        _ => before.filter(|state| *state == State::NoCoordinator).unwrap_or(State::Failing),
     })
 }
 

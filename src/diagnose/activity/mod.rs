@@ -18,11 +18,8 @@ pub use crate::timer::{Basis, Timer};
 use crate::{Confidence, Diagnosis, Line, Role, TimelineEntry, keys};
 
 const KINDS_MAX: usize = 3;
-const FAILED_COMMITS: [Signal; 3] = [
-    Signal::CommitFailed,
-    Signal::CommitAfterRebalance,
-    Signal::CommitInRebalance,
-];
+const FAILED_COMMITS: [Signal; 3] =
+    [Signal::CommitFailed, Signal::CommitAfterRebalance, Signal::CommitInRebalance];
 
 #[derive(Clone, Debug, Default)]
 pub struct Activity {
@@ -60,9 +57,7 @@ impl Activity {
         };
         // With a timer, the lines tell one expiry. Otherwise they span all repeats.
         let expiry = timer.map(|timer| timer.id);
-        let last = shown
-            .iter()
-            .rfind(|line| expiry.is_none_or(|id| id == line.id));
+        let last = shown.iter().rfind(|line| expiry.is_none_or(|id| id == line.id));
         let recovery = last.and_then(|last| recovery(group, last));
         let start = timer.map(|timer| timer.expired_at.saturating_sub_unsigned(timer.ms));
         let consequences = finding.iter().flat_map(|finding| &finding.consequences);
@@ -118,11 +113,7 @@ impl Activity {
         let (mut all, mut lanes) = (Self::default(), BTreeMap::<_, Lane>::new());
         all.is_timed = events.first().map(|one| one.at) < events.last().map(|one| one.at);
         for (index, event) in (0..).zip(events) {
-            let at = if all.is_timed {
-                event.at
-            } else {
-                index * 1_000
-            };
+            let at = if all.is_timed { event.at } else { index * 1_000 };
             let state = match event.generation {
                 Some(_) if event.consumer.is_none() => Some(State::Stable),
                 Some(_) => Some(State::Member),

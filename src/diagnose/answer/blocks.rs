@@ -25,10 +25,7 @@ impl Investigation {
     /// Unless all is wanted, each cause is described once, and its other groups get a row each.
     #[must_use]
     pub fn blocks(&self, layout: Layout, has_replays: bool) -> Vec<Block> {
-        let layout = Layout {
-            all: layout.has_sections(),
-            ..layout
-        };
+        let layout = Layout { all: layout.has_sections(), ..layout };
         let (mut blocks, mut described, mut others) = (Vec::new(), Vec::new(), Vec::new());
         if self.causes.is_empty() {
             blocks = self.answer().blocks(layout, None);
@@ -39,20 +36,11 @@ impl Investigation {
                 continue;
             }
             described.push(found.diagnosis.cause);
-            let mut answer = if rank == 0 {
-                self.answer()
-            } else {
-                found.answer()
-            };
+            let mut answer = if rank == 0 { self.answer() } else { found.answer() };
             // Only the most urgent cause has its steps.
             let is_brief = rank > 0 && !layout.all && !std::mem::take(&mut answer.steps).is_empty();
             let replay = has_replays.then(|| found.replay_at(rank));
-            answer.notes.extend(
-                replay
-                    .as_ref()
-                    .and_then(|replay| replay.as_ref().err())
-                    .cloned(),
-            );
+            answer.notes.extend(replay.as_ref().and_then(|replay| replay.as_ref().err()).cloned());
             let mut own = found.blocks(&answer, layout);
             own.extend(
                 replay
@@ -66,28 +54,16 @@ impl Investigation {
             blocks.extend(if rank == 0 { own } else { as_section(own) });
         }
         let columns = layout.columns(
-            &[
-                keys::COLUMN_GROUP,
-                keys::COLUMN_CAUSE,
-                keys::COLUMN_MEMBER,
-                keys::COLUMN_SOURCE,
-            ],
+            &[keys::COLUMN_GROUP, keys::COLUMN_CAUSE, keys::COLUMN_MEMBER, keys::COLUMN_SOURCE],
             &[],
         );
         blocks.extend(layout.section(
             keys::DIAGNOSE_OTHERS,
             layout.short_table(columns, &others.into(), OTHERS_MAX),
         ));
-        for section in self
-            .sections()
-            .into_iter()
-            .filter(|one| layout.all || !one.is_detail)
-        {
+        for section in self.sections().into_iter().filter(|one| layout.all || !one.is_detail) {
             let texts = List::from_iter(
-                section
-                    .remarks
-                    .iter()
-                    .map(|one| remark(one, section.explains, layout)),
+                section.remarks.iter().map(|one| remark(one, section.explains, layout)),
             );
             blocks.extend(layout.section(section.title, layout.items(&texts)));
         }
@@ -108,11 +84,7 @@ impl Investigation {
         let rows = self.timeline.iter().map(|entry| {
             vec![
                 entry.line.time.clone().unwrap_or_else(|| "-".to_owned()),
-                Layout {
-                    all: false,
-                    ..layout
-                }
-                .named(entry.group_id.as_deref()),
+                Layout { all: false, ..layout }.named(entry.group_id.as_deref()),
                 layout.say(entry.role.message()),
                 place(&entry.line),
                 text(&entry.line, layout).to_owned() + &times(entry.count),
@@ -128,22 +100,10 @@ impl DiagnosedCause {
         let field =
             |key, value: String| layout.line(Message::new(key).with("value", value), Style::Dim);
         let member = found.member.as_deref().filter(|id| !id.is_empty());
-        let mut details = Vec::from_iter(member.map(|id| {
-            field(
-                keys::DIAGNOSE_MEMBER,
-                Layout {
-                    all: true,
-                    ..layout
-                }
-                .named(id),
-            )
-        }));
-        details.extend(
-            found
-                .coordinator
-                .clone()
-                .map(|id| field(keys::DIAGNOSE_COORDINATOR, id)),
+        let mut details = Vec::from_iter(
+            member.map(|id| field(keys::DIAGNOSE_MEMBER, Layout { all: true, ..layout }.named(id))),
         );
+        details.extend(found.coordinator.clone().map(|id| field(keys::DIAGNOSE_COORDINATOR, id)));
         for (label, lines, limit) in [
             (
                 Message::new(keys::DIAGNOSE_EVIDENCE).with("count", found.occurrences),
@@ -152,9 +112,7 @@ impl DiagnosedCause {
             ),
             (keys::DIAGNOSE_CONSEQUENCES.into(), &found.consequences, 0),
         ] {
-            let shown = lines
-                .iter()
-                .take(if layout.all { usize::MAX } else { limit });
+            let shown = lines.iter().take(if layout.all { usize::MAX } else { limit });
             if shown.len() > 0 {
                 details.extend([
                     layout.line(label, Style::Dim),
@@ -162,22 +120,15 @@ impl DiagnosedCause {
                 ]);
             }
         }
-        [
-            answer.blocks(layout, answer.harms.is_empty().then(|| found.cause.id())),
-            apart(details),
-        ]
-        .concat()
+        [answer.blocks(layout, answer.harms.is_empty().then(|| found.cause.id())), apart(details)]
+            .concat()
     }
 
     fn row(&self, layout: Layout) -> Vec<String> {
         let found = &self.diagnosis;
         vec![
             layout.named(found.group_id.as_deref()),
-            format!(
-                "{} ({})",
-                found.cause.id(),
-                layout.say(found.confidence.message())
-            ),
+            format!("{} ({})", found.cause.id(), layout.say(found.confidence.message())),
             layout.named(found.member.as_deref()),
             found.evidence.first().map(place).unwrap_or_default(),
         ]
@@ -185,11 +136,7 @@ impl DiagnosedCause {
 }
 
 fn remark(remark: &Remark, explains: bool, layout: Layout) -> String {
-    let group = remark
-        .group_id
-        .as_deref()
-        .map(|id| layout.named(id) + ": ")
-        .unwrap_or_default();
+    let group = remark.group_id.as_deref().map(|id| layout.named(id) + ": ").unwrap_or_default();
     let explanation = if explains {
         format!("{group}{} ", remark.text.text_in(layout.locale))
     } else {
@@ -200,11 +147,7 @@ fn remark(remark: &Remark, explains: bool, layout: Layout) -> String {
         Some(span) => {
             let is_one_day = day_and_time(&span[0]).0 == day_and_time(&span[1]).0;
             let mut ends = Vec::from(span.each_ref().map(|time| {
-                let time = if is_one_day {
-                    day_and_time(time).1
-                } else {
-                    time
-                };
+                let time = if is_one_day { day_and_time(time).1 } else { time };
                 time.rsplit_once('.').map_or(time, |(seconds, _)| seconds)
             }));
             ends.dedup();
@@ -215,16 +158,11 @@ fn remark(remark: &Remark, explains: bool, layout: Layout) -> String {
 }
 
 fn day_and_time(time: &str) -> (&str, &str) {
-    time.split_at_checked(time.len().saturating_sub(TIME_OF_DAY))
-        .unwrap_or(("", time))
+    time.split_at_checked(time.len().saturating_sub(TIME_OF_DAY)).unwrap_or(("", time))
 }
 
 fn times(count: u64) -> String {
-    if count > 1 {
-        format!(" (×{})", grouped(count))
-    } else {
-        String::new()
-    }
+    if count > 1 { format!(" (×{})", grouped(count)) } else { String::new() }
 }
 
 fn place(line: &Line) -> String {
@@ -233,27 +171,15 @@ fn place(line: &Line) -> String {
 
 /// A report may be shared, so it has none of the words of an application's line.
 fn text(line: &Line, layout: Layout) -> &str {
-    if layout.is_report {
-        &line.shared_text
-    } else {
-        &line.text
-    }
+    if layout.is_report { &line.shared_text } else { &line.text }
 }
 
 fn quote(line: &Line, layout: Layout) -> String {
     let mut text = text(line, layout).to_owned();
-    if let Some((end, _)) = text
-        .char_indices()
-        .nth(QUOTE_CHARS_MAX)
-        .filter(|_| !layout.all)
-    {
+    if let Some((end, _)) = text.char_indices().nth(QUOTE_CHARS_MAX).filter(|_| !layout.all) {
         text.replace_range(end.., "…");
     }
-    let time = line
-        .time
-        .as_deref()
-        .map(|time| day_and_time(time).1)
-        .unwrap_or_default();
+    let time = line.time.as_deref().map(|time| day_and_time(time).1).unwrap_or_default();
     let mut parts = vec![place(line), time.to_owned(), text];
     parts.retain(|part| !part.is_empty());
     parts.join("  ")

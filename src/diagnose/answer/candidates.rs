@@ -19,11 +19,8 @@ pub(super) fn of_symptoms(found: &Investigation) -> Vec<CauseRemedy> {
         let error = remark.error.unwrap_or_default();
         let causes = fitting(usual_causes(*symptom), &[&remark.example.text, error]);
         if !causes.is_empty() {
-            let facts = Facts {
-                client: found.client,
-                group: remark.group_id.clone(),
-                ..Facts::default()
-            };
+            let facts =
+                Facts { client: found.client, group: remark.group_id.clone(), ..Facts::default() };
             let causes = causes.into_iter().take(CANDIDATES_MAX);
             let steps =
                 causes.map(|cause| step(keys::STEP_CANDIDATE, cause, &facts, &found.target));
@@ -83,11 +80,6 @@ pub(super) fn step(key: Key, cause: Cause, facts: &Facts, target: &Target) -> Ca
         Cause::PollTimeout if lacks_poll_timeout(facts) => Cause::RebalanceTimeout,
         _ => cause,
     };
-    let text = Message::new(key)
-        .with("cause", vec![cause.title()])
-        .with("code", cause.id());
-    CauseRemedy::new(
-        text.with("how", vec![cause.confirmation_for(facts, target)]),
-        None,
-    )
+    let text = Message::new(key).with("cause", vec![cause.title()]).with("code", cause.id());
+    CauseRemedy::new(text.with("how", vec![cause.confirmation_for(facts, target)]), None)
 }

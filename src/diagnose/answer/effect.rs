@@ -23,10 +23,7 @@ pub(super) fn of(found: &DiagnosedCause) -> Message {
     if let (Some(record), None) = (&found.failed_record, found.case) {
         return Message::new(keys::EFFECT_STUCK)
             .with("group", vec![group])
-            .with(
-                "partition",
-                name(&format!("{}-{}", record.topic, record.partition)),
-            )
+            .with("partition", name(&format!("{}-{}", record.topic, record.partition)))
             .with("offset", record.offset.to_string());
     }
     let key = match (found.case, diagnosis.cause) {
@@ -36,14 +33,9 @@ pub(super) fn of(found: &DiagnosedCause) -> Message {
         (_, cause) => key(cause, &diagnosis.facts),
     };
     let topic = diagnosis.facts.topic.as_deref().unwrap_or_default();
-    let effect = Message::new(key)
-        .with("group", vec![group])
-        .with("cause", diagnosis.cause.id());
+    let effect = Message::new(key).with("group", vec![group]).with("cause", diagnosis.cause.id());
     let time = Vec::from_iter(diagnosis.facts.duration_ms.map(approximate));
-    effect
-        .with("who", vec![who])
-        .with("topic", name(topic))
-        .with("time", time)
+    effect.with("who", vec![who]).with("topic", name(topic)).with("time", time)
 }
 
 /// Backticks mark code in the answer, so one in a name is written as JSON's escape.

@@ -40,9 +40,7 @@ pub(super) fn add(investigation: &Investigation, answer: &mut Answer) {
             _ => false,
         };
         if matches!(note, Note::NeedsLog) {
-            answer
-                .steps
-                .extend(CauseRemedy::new(note.message(), None).steps());
+            answer.steps.extend(CauseRemedy::new(note.message(), None).steps());
         } else if explains && answer.reason.is_none() {
             answer.reason = Some(note.message());
         } else if is_limit(&note, investigation, is_stated) {

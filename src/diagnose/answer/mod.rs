@@ -43,11 +43,7 @@ impl Investigation {
                     urgency: restart.as_ref().map(|_| Urgency::ActNow),
                     steps: restart
                         .into_iter()
-                        .chain(
-                            steps
-                                .into_iter()
-                                .map(|one| one.under(keys::HEADING_CANDIDATES)),
-                        )
+                        .chain(steps.into_iter().map(|one| one.under(keys::HEADING_CANDIDATES)))
                         .flat_map(CauseRemedy::steps)
                         .collect(),
                     ..Answer::new(Tone::Warning, self.headline())
@@ -56,12 +52,8 @@ impl Investigation {
         };
         let mut harms = self.harms();
         harms.extend(self.unexplained_harm());
-        if let (
-            None,
-            Headline::Tables {
-                answer: analysis, ..
-            },
-        ) = (self.causes.first(), &self.headline)
+        if let (None, Headline::Tables { answer: analysis, .. }) =
+            (self.causes.first(), &self.headline)
             && !self.volumes.has_answers()
         {
             // Without a known cause, tables need what `analyze` advises for them.
@@ -115,40 +107,23 @@ impl Investigation {
     /// One for each cause, with its effect on each group.
     fn harms(&self) -> Vec<Harm> {
         // A volume lists its own harms.
-        let causes = self
-            .causes
-            .iter()
-            .filter(|found| !self.volumes.includes(found));
+        let causes = self.causes.iter().filter(|found| !self.volumes.includes(found));
         let by_cause = grouped(causes.map(|found| {
-            (
-                (
-                    found.diagnosis.cause.id(),
-                    found.case.and_then(|case| case.entry),
-                ),
-                found,
-            )
+            ((found.diagnosis.cause.id(), found.case.and_then(|case| case.entry)), found)
         }));
-        let harms = by_cause
-            .into_iter()
-            .enumerate()
-            .filter_map(|(rank, ((id, _), all))| {
-                let first = all.first()?;
-                let is_one_kind = all.iter().all(|found| found.title() == first.title());
-                let heading =
-                    Case::heading(first.case.filter(|_| is_one_kind), first.diagnosis.cause);
-                let urgency = all.iter().map(|found| found.urgency()).min()?;
-                let is_sure = |found: &&DiagnosedCause| found.effect().0 == Tone::Error;
-                let tone = if all.iter().any(is_sure) {
-                    Tone::Error
-                } else {
-                    Tone::Warning
-                };
-                let facts = all.iter().map(|found| sentence(found.effect().1));
-                Some(
-                    Harm::of_log(id, heading, urgency, tone, facts)
-                        .described_if(rank == 0 && all.len() == 1),
-                )
-            });
+        let harms = by_cause.into_iter().enumerate().filter_map(|(rank, ((id, _), all))| {
+            let first = all.first()?;
+            let is_one_kind = all.iter().all(|found| found.title() == first.title());
+            let heading = Case::heading(first.case.filter(|_| is_one_kind), first.diagnosis.cause);
+            let urgency = all.iter().map(|found| found.urgency()).min()?;
+            let is_sure = |found: &&DiagnosedCause| found.effect().0 == Tone::Error;
+            let tone = if all.iter().any(is_sure) { Tone::Error } else { Tone::Warning };
+            let facts = all.iter().map(|found| sentence(found.effect().1));
+            Some(
+                Harm::of_log(id, heading, urgency, tone, facts)
+                    .described_if(rank == 0 && all.len() == 1),
+            )
+        });
         harms.collect()
     }
 

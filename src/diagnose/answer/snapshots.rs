@@ -19,10 +19,7 @@ pub(crate) struct SnapshotAnswers {
 impl SnapshotAnswers {
     pub(crate) fn new(answers: Vec<(Option<u32>, Answer)>, is_redacted: bool) -> Self {
         if !is_redacted {
-            return Self {
-                answers,
-                unnamed: Vec::new(),
-            };
+            return Self { answers, unnamed: Vec::new() };
         }
         let harms = answers.into_iter().flat_map(|(_, answer)| answer.harms);
         let unnamed = harms.map(|harm| Harm {
@@ -30,10 +27,7 @@ impl SnapshotAnswers {
             is_described: false,
             ..harm
         });
-        Self {
-            answers: Vec::new(),
-            unnamed: unnamed.collect(),
-        }
+        Self { answers: Vec::new(), unnamed: unnamed.collect() }
     }
 
     /// Whether the diagnosis includes the answer for any volume.
@@ -79,12 +73,7 @@ pub(super) fn add(investigation: &Investigation, answer: &mut Answer, harms: &mu
             answer.reason = answer.reason.take().into_iter().chain([why]).reduce(then);
             answer.urgency = volume.urgency;
         }
-        harms.extend(
-            volume
-                .harms
-                .into_iter()
-                .map(|harm| harm.described_if(false)),
-        );
+        harms.extend(volume.harms.into_iter().map(|harm| harm.described_if(false)));
         answer.steps.extend(volume.steps);
         answer.limits.extend(volume.limits);
     }
@@ -94,9 +83,7 @@ pub(super) fn add(investigation: &Investigation, answer: &mut Answer, harms: &mu
 fn leading(investigation: &Investigation) -> Option<usize> {
     let answers = &investigation.volumes.answers;
     if let Some(first) = investigation.causes.first() {
-        return answers
-            .iter()
-            .position(|(file, _)| file.is_some() && *file == first.volume);
+        return answers.iter().position(|(file, _)| file.is_some() && *file == first.volume);
     }
     let has_other_trouble = investigation.remarks_in(Role::Unexplained).next().is_some();
     let urgent = answers.iter().position(|(_, answer)| is_urgent(answer));

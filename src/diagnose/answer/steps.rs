@@ -23,22 +23,15 @@ pub(super) fn of(found: &DiagnosedCause, values: Vec<CauseRemedy>) -> (Vec<Step>
     let mut remedies = values;
     remedies.extend(actions.iter().map(|action| remedy(action, found)));
     set_headings(&mut remedies, found);
-    let others = candidates::besides(found)
-        .into_iter()
-        .map(|cause| check_instead(found, cause));
-    let all = confirmation(found)
-        .into_iter()
-        .chain(remedies)
-        .chain(others);
+    let others = candidates::besides(found).into_iter().map(|cause| check_instead(found, cause));
+    let all = confirmation(found).into_iter().chain(remedies).chain(others);
     (all.flat_map(CauseRemedy::steps).collect(), notes)
 }
 
 /// A reset that follows other remedies has a heading of its own, because its first step does not say what it is for.
 fn set_headings(remedies: &mut [CauseRemedy], found: &DiagnosedCause) {
-    let ([_, repair], has_choice) = (
-        found.heading(),
-        remedies.iter().any(|one| one.is_alternative),
-    );
+    let ([_, repair], has_choice) =
+        (found.heading(), remedies.iter().any(|one| one.is_alternative));
     for (index, remedy) in remedies.iter_mut().enumerate() {
         remedy.heading = Some(match remedy.is_alternative {
             // Its heading is in its text.

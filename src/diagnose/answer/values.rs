@@ -41,10 +41,7 @@ pub(super) fn of_slow_poll(found: &DiagnosedCause) -> Option<(Message, Vec<Cause
         let setting = Command::Setting(format!("{}={fewer}", client.batch));
         let raise = steps.pop()?;
         steps.push(raise.instead());
-        steps.insert(
-            0,
-            CauseRemedy::new(text.with("fewer", fewer), Some(setting)),
-        );
+        steps.insert(0, CauseRemedy::new(text.with("fewer", fewer), Some(setting)));
     }
     Some((say(keys::POLL_GAP), steps))
 }
@@ -55,10 +52,7 @@ pub(super) fn of_pause(found: &DiagnosedCause) -> Option<CauseRemedy> {
     let incident = Incident::new(found.diagnosis.cause, &found.diagnosis.facts);
     let setting = Command::Setting(incident.session_of(gap * 2_000)?);
     Some(
-        CauseRemedy::new(
-            Message::new(keys::STEP_LONGER_SESSION).with("gap", gap),
-            Some(setting),
-        )
-        .instead(),
+        CauseRemedy::new(Message::new(keys::STEP_LONGER_SESSION).with("gap", gap), Some(setting))
+            .instead(),
     )
 }

@@ -1,8 +1,5 @@
 //! Prints the class of each known line of some logs, its role, the rule that gave it that role, and its cause.
-#![allow(
-    clippy::disallowed_methods,
-    reason = "it reads the files that it is given"
-)]
+#![allow(clippy::disallowed_methods, reason = "it reads the files that it is given")]
 
 use std::error::Error;
 use std::{env, fs};
@@ -22,9 +19,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     for traced in inputs.trace() {
         let file = report.files.get(usize_of(traced.file));
         let place = format!("{}:{}", file.map_or("", |file| &file.name), traced.line);
-        let class = traced
-            .class
-            .map_or("Setting".to_owned(), |class| format!("{class:?}"));
+        let class = traced.class.map_or("Setting".to_owned(), |class| format!("{class:?}"));
         let (role, rule) = (traced.role.message().text(), traced.rule.unwrap_or("-"));
         let cause = traced.cause.map_or("-", Cause::id);
         println!("{class:22} {role:12} {rule:26} {cause:23} {place}");

@@ -20,11 +20,7 @@ pub(crate) struct Action {
 
 impl Action {
     pub const fn new(advice: Advice, is_alternative: bool) -> Self {
-        Self {
-            advice,
-            parts: Vec::new(),
-            is_alternative,
-        }
+        Self { advice, parts: Vec::new(), is_alternative }
     }
 
     /// Adds advice to the action that it belongs to, or else as a new action.
@@ -83,9 +79,6 @@ impl Action {
             Tool::AnalyzeVolume => Command::Analyze,
         });
         let mut all = std::iter::once(&self.advice).chain(&self.parts);
-        CauseRemedy {
-            command: all.find_map(reset).or(tool).or(setting),
-            ..remedy
-        }
+        CauseRemedy { command: all.find_map(reset).or(tool).or(setting), ..remedy }
     }
 }

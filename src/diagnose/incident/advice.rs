@@ -40,9 +40,7 @@ impl Advice {
     /// The advice that applies, in the order of the catalogue. None of it skips a record.
     pub fn all(cause: Cause, case: Option<&Case>, facts: &Facts) -> Vec<Self> {
         let incident = Incident::new(cause, facts);
-        let of_case = case
-            .map(|case| case.remedies)
-            .filter(|lists| !lists.is_empty());
+        let of_case = case.map(|case| case.remedies).filter(|lists| !lists.is_empty());
         let lists = of_case.unwrap_or(std::slice::from_ref(&entry(cause).remedies));
         let (mut all, mut differs_by_client) = (Vec::new(), false);
         let listed = lists.iter().copied().flatten();
@@ -158,9 +156,7 @@ fn actions(
 }
 
 fn paragraph(remedy: CauseRemedy, target: &Target) -> Message {
-    let shared = steps_of(remedy.procedure)
-        .into_iter()
-        .map(|step| step.paragraph(target));
+    let shared = steps_of(remedy.procedure).into_iter().map(|step| step.paragraph(target));
     shared.chain(remedy.later).fold(remedy.text, then)
 }
 
@@ -210,10 +206,7 @@ fn topic(facts: &Facts) -> Option<String> {
 fn with_reset(text: Message, reset: Option<Command>, target: &Target) -> Message {
     let Some(reset) = reset else { return text };
     let command = reset.text(target).replace('\n', " ");
-    then(
-        text,
-        Message::new(keys::ADVICE_RESET_INLINE).with("command", command),
-    )
+    then(text, Message::new(keys::ADVICE_RESET_INLINE).with("command", command))
 }
 
 /// A setting of a client whose name for it is unknown.

@@ -146,9 +146,7 @@ impl Cause {
     /// Whether the cause can occur in this system.
     #[must_use]
     pub fn applies_to(self, flavor: Flavor) -> bool {
-        self.kind()
-            .system
-            .is_none_or(|only| (only == System::Kaas) == (flavor == Flavor::Kaas))
+        self.kind().system.is_none_or(|only| (only == System::Kaas) == (flavor == Flavor::Kaas))
     }
 
     /// What logs, exceptions and admin tools show. One text can have several causes.

@@ -35,9 +35,7 @@ pub(super) fn table(original: &Trace, fixed: &Trace) -> Table {
 /// A figure that is 0 in every run has no row.
 fn costs(table: &Table) -> Costs {
     let mut costs = table.costs(METRICS.map(|metric| (metric, true)));
-    costs
-        .rows
-        .retain(|row| !row.values.iter().all(Amount::is_zero));
+    costs.rows.retain(|row| !row.values.iter().all(Amount::is_zero));
     costs
 }
 
@@ -59,12 +57,7 @@ impl Reproduction {
         });
         Answer {
             reason: Some(answer.reason.into_iter().fold(verdict, then)),
-            notes: self
-                .assumptions
-                .iter()
-                .chain([&self.lag_source])
-                .cloned()
-                .collect(),
+            notes: self.assumptions.iter().chain([&self.lag_source]).cloned().collect(),
             marks_code: true,
             ..answer
         }
@@ -73,10 +66,7 @@ impl Reproduction {
     fn without_fix(&self) -> Answer {
         let alone = Table::from_iter([Column::of(keys::REPLAY_ORIGINAL, None, self.trace.clone())]);
         Answer {
-            costs: Costs {
-                columns: Vec::new(),
-                ..costs(&alone)
-            },
+            costs: Costs { columns: Vec::new(), ..costs(&alone) },
             ..Answer::new(Tone::Neutral, keys::REPLAY_IMPACT)
         }
     }
@@ -92,9 +82,7 @@ impl FixTrial {
     /// What the fix changes.
     #[must_use]
     pub fn answer(&self) -> Answer {
-        let pauses_longer = self
-            .table
-            .is_clearly_better(Metric::Interrupted, ORIGINAL, FIXED);
+        let pauses_longer = self.table.is_clearly_better(Metric::Interrupted, ORIGINAL, FIXED);
         let mut conclusion = self.outcome();
         if pauses_longer {
             conclusion = Message::new(keys::REPLAY_PAUSES_LONGER).with("rest", vec![conclusion]);

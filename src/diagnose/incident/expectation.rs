@@ -14,22 +14,11 @@ impl Run {
     /// Asserts the symptom, or its absence if this run does not show it.
     pub(super) fn expectation(&self, incident: &Incident, at: Millis) -> Value {
         let shows = self.shows_symptom();
-        let (note, group, member) = (
-            self.symptom.message().text(),
-            incident.group(),
-            incident.member(),
-        );
-        let note = if shows {
-            format!("Symptom: {note}")
-        } else {
-            format!("Not seen: {note}")
-        };
-        let events = |kind, least: u64| {
-            (
-                StateQuery::events(kind, FAULT_AT),
-                json!({"$atLeast": least}),
-            )
-        };
+        let (note, group, member) =
+            (self.symptom.message().text(), incident.group(), incident.member());
+        let note = if shows { format!("Symptom: {note}") } else { format!("Not seen: {note}") };
+        let events =
+            |kind, least: u64| (StateQuery::events(kind, FAULT_AT), json!({"$atLeast": least}));
         let client = |id: &str, pattern| (StateQuery::Client { id: id.into() }, pattern);
         let (query, pattern) = match &self.symptom {
             Symptom::PollTimeout => events(EventFilter::PollTimeout, 1),
@@ -42,9 +31,7 @@ impl Run {
             }
             Symptom::CannotJoin(id) => client(id, json!({"state": {"$not": "stable"}})),
             Symptom::SharedMemberId => (
-                StateQuery::Readers {
-                    group: group.into(),
-                },
+                StateQuery::Readers { group: group.into() },
                 json!({"maxReaders": {"$atLeast": 2}}),
             ),
             Symptom::Error(error) => {
@@ -64,22 +51,12 @@ impl Run {
                             error: Some(error.to_string()),
                             ..RequestFilter::default()
                         });
-                        (
-                            StateQuery::Count {
-                                what,
-                                from: FAULT_AT,
-                            },
-                            json!({"$atLeast": 1}),
-                        )
+                        (StateQuery::Count { what, from: FAULT_AT }, json!({"$atLeast": 1}))
                     }
                 }
             }
         };
-        let pattern = if shows {
-            pattern
-        } else {
-            json!({"$not": pattern})
-        };
+        let pattern = if shows { pattern } else { json!({"$not": pattern}) };
         to_serde(WrittenStep::Expect(query, pattern.into()).noted(at, &note))
     }
 }

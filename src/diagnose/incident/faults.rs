@@ -110,28 +110,16 @@ impl Script<'_> {
         self.start_group(0);
         self.member_step(FAULT_AT, &FREEZE);
         self.member_step(FAULT_AT + duration, &Command::Resume);
-        fault(
-            keys::FAULT_FREEZE,
-            Symptom::RemovedBy(&[Timer::Session]),
-            duration,
-        )
+        fault(keys::FAULT_FREEZE, Symptom::RemovedBy(&[Timer::Session]), duration)
     }
 
     fn unclean_restart(&mut self) -> Fault {
-        let ending = if self.incident.has(Fix::CloseConsumer) {
-            LEAVE
-        } else {
-            Command::Crash
-        };
+        let ending = if self.incident.has(Fix::CloseConsumer) { LEAVE } else { Command::Crash };
         self.start_group(0);
         self.member_step(FAULT_AT, &ending);
         self.start_member(FAULT_AT + 1_000);
         let session = self.incident.original(Setting::Session);
-        fault(
-            keys::FAULT_UNCLEAN,
-            Symptom::RemovedBy(&[Timer::Session]),
-            session,
-        )
+        fault(keys::FAULT_UNCLEAN, Symptom::RemovedBy(&[Timer::Session]), session)
     }
 
     fn churn(&mut self, period: Millis) -> Fault {
@@ -235,11 +223,7 @@ impl Script<'_> {
     }
 
     fn slow_load(&mut self, duration: Millis) -> Fault {
-        let load = if self.incident.has(Fix::CompactOffsets) {
-            0
-        } else {
-            duration
-        };
+        let load = if self.incident.has(Fix::CompactOffsets) { 0 } else { duration };
         let step = ClusterStep::Leader {
             partition: None,
             from: Some(self.coordinator.as_str().into()),
@@ -249,11 +233,7 @@ impl Script<'_> {
         self.step(FAULT_AT, step);
         self.start_group(0);
         self.member_step(FAULT_AT, &Command::Commit(None));
-        fault(
-            keys::FAULT_LOADING,
-            Symptom::Error("COORDINATOR_LOAD_IN_PROGRESS"),
-            duration,
-        )
+        fault(keys::FAULT_LOADING, Symptom::Error("COORDINATOR_LOAD_IN_PROGRESS"), duration)
     }
 
     fn metadata_change(&mut self) -> Fault {
@@ -262,19 +242,14 @@ impl Script<'_> {
         self.start_group(0);
         if self.incident.is(Detail::SubscriptionChanged) {
             let second = format!("{topic}-2");
-            let create = ClusterStep::CreateTopic {
-                topic: second.as_str().into(),
-                partitions: None,
-            };
+            let create =
+                ClusterStep::CreateTopic { topic: second.as_str().into(), partitions: None };
             self.step(0, create);
             let topics = vec![topic.into(), second.into()];
             self.member_step(FAULT_AT, &Command::Subscribe(topics));
             return fault(keys::FAULT_SUBSCRIPTION, Symptom::Rebalance, 0);
         }
-        self.step(
-            FAULT_AT,
-            ClusterStep::add_partitions(topic, saturate(2 * partitions)),
-        );
+        self.step(FAULT_AT, ClusterStep::add_partitions(topic, saturate(2 * partitions)));
         fault(keys::FAULT_PARTITIONS, Symptom::Rebalance, 0)
     }
 
@@ -283,10 +258,7 @@ impl Script<'_> {
 
         // Few checks suffice, if one falls between the expiry and the consumers' return.
         let interval = (duration.abs_diff(retention) / 4).max(duration / 2_000);
-        self.configure(
-            "offsetsRetentionCheckIntervalMs",
-            interval.clamp(1_000, 24 * 60 * MINUTE),
-        );
+        self.configure("offsetsRetentionCheckIntervalMs", interval.clamp(1_000, 24 * 60 * MINUTE));
         self.start_group(0);
         for id in self.group() {
             self.step(FAULT_AT, ClientStep::new(&id, &LEAVE));
@@ -309,11 +281,7 @@ impl Script<'_> {
         });
         if incident.is(Detail::RestartAfterCrash) {
             let session = incident.original(Setting::Session);
-            let delay = if incident.has(Fix::DelayRestart) {
-                session
-            } else {
-                0
-            };
+            let delay = if incident.has(Fix::DelayRestart) { session } else { 0 };
             self.member_step(FAULT_AT, &Command::Crash);
             self.start_as(FAULT_AT + delay + 1_000, &member, Some(instance));
             return fault(keys::FAULT_INSTANCE_CRASH, symptom, session);
@@ -339,9 +307,8 @@ impl Script<'_> {
                 if assignors.is_empty() {
                     assignors.push(Assignor::CooperativeSticky);
                 }
-                let other = CLIENT_ASSIGNORS
-                    .into_iter()
-                    .find(|assignor| !assignors.contains(assignor));
+                let other =
+                    CLIENT_ASSIGNORS.into_iter().find(|assignor| !assignors.contains(assignor));
                 self.consumer.assignor = Some(Assignors::list(&[other.unwrap_or(Assignor::Range)]));
                 foreign.assignor = Some(Assignors::list(&assignors));
                 "INCONSISTENT_GROUP_PROTOCOL"
@@ -387,11 +354,7 @@ impl Script<'_> {
     fn full_group(&mut self) -> Fault {
         self.start_peers();
         self.start_member(FAULT_AT);
-        fault(
-            keys::FAULT_FULL,
-            Symptom::Error("GROUP_MAX_SIZE_REACHED"),
-            0,
-        )
+        fault(keys::FAULT_FULL, Symptom::Error("GROUP_MAX_SIZE_REACHED"), 0)
     }
 
     /// Pauses fix the order in which the consumers reach the new coordinator.
@@ -416,18 +379,11 @@ fn kill(broker: &str) -> ClusterStep {
 }
 
 fn cut(broker: &str) -> ClusterStep {
-    ClusterStep::Cut(Filter {
-        broker: Some(broker.into()),
-        ..Filter::default()
-    })
+    ClusterStep::Cut(Filter { broker: Some(broker.into()), ..Filter::default() })
 }
 
 const fn fault(description: Key, symptom: Symptom, length: Millis) -> Fault {
-    Fault {
-        description,
-        symptom,
-        length,
-    }
+    Fault { description, symptom, length }
 }
 
 /// When an operator intervenes.

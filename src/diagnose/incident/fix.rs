@@ -103,30 +103,24 @@ impl Incident {
             (2 * self.original(setting)).max(needed.next_multiple_of(1_000).div_ceil(unit))
         };
         let allowed = |session: u64| {
-            session
-                .max(self.original(Setting::MinSession))
-                .min(self.original(Setting::MaxSession))
+            session.max(self.original(Setting::MinSession)).min(self.original(Setting::MaxSession))
         };
         let session = self.original(Setting::Session);
         Some(match fix {
-            Fix::RaisePollInterval => (
-                Setting::MaxPoll,
-                doubled(Setting::MaxPoll, Cause::PollTimeout, 1),
-            ),
-            Fix::RaiseSessionTimeout => (
-                Setting::Session,
-                allowed(doubled(Setting::Session, Cause::SessionTimeout, 1)),
-            ),
+            Fix::RaisePollInterval => {
+                (Setting::MaxPoll, doubled(Setting::MaxPoll, Cause::PollTimeout, 1))
+            }
+            Fix::RaiseSessionTimeout => {
+                (Setting::Session, allowed(doubled(Setting::Session, Cause::SessionTimeout, 1)))
+            }
             Fix::ValidSessionTimeout => (Setting::Session, allowed(session)),
-            Fix::LowerHeartbeatInterval => (
-                Setting::Heartbeat,
-                session.min(self.original(Setting::Heartbeat)) / 3,
-            ),
+            Fix::LowerHeartbeatInterval => {
+                (Setting::Heartbeat, session.min(self.original(Setting::Heartbeat)) / 3)
+            }
             Fix::RaiseGroupSize => (Setting::MaxSize, 2 * self.original(Setting::MaxSize)),
-            Fix::RaiseRetention => (
-                Setting::Retention,
-                doubled(Setting::Retention, Cause::OffsetsExpired, MINUTE),
-            ),
+            Fix::RaiseRetention => {
+                (Setting::Retention, doubled(Setting::Retention, Cause::OffsetsExpired, MINUTE))
+            }
             _ => return None,
         })
     }
@@ -175,8 +169,7 @@ impl Incident {
             Fix::RaiseSessionTimeout | Fix::RaiseGroupSize => false,
             _ => true,
         };
-        self.written(setting, value)
-            .filter(|_| is_advisable && self.is_value_founded(fix))
+        self.written(setting, value).filter(|_| is_advisable && self.is_value_founded(fix))
     }
 
     /// The client's session timeout. librdkafka refuses one above the poll interval.

@@ -32,11 +32,7 @@ pub(super) enum Setting {
 
 impl Incident {
     pub fn new(cause: Cause, facts: &Facts) -> Self {
-        Self {
-            cause,
-            facts: facts.clone(),
-            fix: None,
-        }
+        Self { cause, facts: facts.clone(), fix: None }
     }
 
     pub(super) fn is(&self, detail: Detail) -> bool {
@@ -55,11 +51,7 @@ impl Incident {
     pub fn flavor(&self) -> Flavor {
         let needs_kaas =
             !self.cause.applies_to(Flavor::Kafka) || self.is(Detail::UnsupportedProtocol);
-        let assumed = if needs_kaas {
-            Flavor::Kaas
-        } else {
-            Flavor::Kafka
-        };
+        let assumed = if needs_kaas { Flavor::Kaas } else { Flavor::Kafka };
         self.facts.flavor.unwrap_or(assumed)
     }
 
@@ -94,19 +86,12 @@ impl Incident {
 
     /// The number of consumers before the fault.
     pub(super) fn members(&self) -> u64 {
-        let least = if self.cause == Cause::DuplicateMemberId {
-            2
-        } else {
-            1
-        };
+        let least = if self.cause == Cause::DuplicateMemberId { 2 } else { 1 };
         self.known_members().unwrap_or(3).clamp(least, MEMBERS_MAX)
     }
 
     fn known_members(&self) -> Option<u64> {
-        let limit = self
-            .facts
-            .group_max_size
-            .filter(|_| self.cause == Cause::GroupFull);
+        let limit = self.facts.group_max_size.filter(|_| self.cause == Cause::GroupFull);
         limit.or(self.facts.members).map(u64::from)
     }
 
@@ -259,10 +244,7 @@ impl Incident {
     pub(super) fn property(&self, setting: Setting, value: u64) -> String {
         let (name, client) = (self.name(setting), self.client());
         let is_clients = [client.session, client.heartbeat, client.poll].contains(&name);
-        format!(
-            "{name}={value}{}",
-            if is_clients { client.time_unit } else { "" }
-        )
+        format!("{name}={value}{}", if is_clients { client.time_unit } else { "" })
     }
 
     /// The name that this client library and protocol use.
@@ -297,9 +279,7 @@ impl Incident {
 
     /// Those settings with their values.
     pub fn properties(&self) -> Vec<String> {
-        self.settings()
-            .map(|setting| self.property(setting, self.original(setting)))
-            .collect()
+        self.settings().map(|setting| self.property(setting, self.original(setting))).collect()
     }
 
     /// What the simulation uses although the facts do not say so.
@@ -323,10 +303,7 @@ impl Incident {
                 facts.protocol.is_none() && self.protocol() == Protocol::Classic,
                 Message::new(keys::ASSUME_CLASSIC),
             ),
-            (
-                facts.client.is_none() || !self.client().is_java,
-                Message::new(keys::ASSUME_JAVA),
-            ),
+            (facts.client.is_none() || !self.client().is_java, Message::new(keys::ASSUME_JAVA)),
             (true, size),
             (
                 !settings.is_empty(),
@@ -364,17 +341,11 @@ impl Incident {
 pub(super) fn is_plain_name(name: &str) -> bool {
     name.len() < 240
         && name.starts_with(|c: char| c.is_ascii_alphanumeric() || c == '_')
-        && name
-            .chars()
-            .all(|c| c.is_ascii_alphanumeric() || "._-".contains(c))
+        && name.chars().all(|c| c.is_ascii_alphanumeric() || "._-".contains(c))
 }
 
-pub(super) const CLIENT_ASSIGNORS: [Assignor; 4] = [
-    Assignor::Range,
-    Assignor::RoundRobin,
-    Assignor::Sticky,
-    Assignor::CooperativeSticky,
-];
+pub(super) const CLIENT_ASSIGNORS: [Assignor; 4] =
+    [Assignor::Range, Assignor::RoundRobin, Assignor::Sticky, Assignor::CooperativeSticky];
 pub(super) const MINUTE: Millis = 60_000;
 const MIN_SESSION_MS: Millis = 6_000;
 const RETENTION_MINUTES: u64 = 7 * 24 * 60;

@@ -63,24 +63,12 @@ pub fn procedures(cause: Cause, client: Option<&str>, only: Option<Flavor>) -> V
     }
     situations.sort_by_key(|own| {
         let is_for_other = own.client.is_some() && own.client != client;
-        (
-            is_for_other,
-            own.detail.is_some() || own.keeps_offsets,
-            own.client.is_some(),
-        )
+        (is_for_other, own.detail.is_some() || own.keeps_offsets, own.client.is_some())
     });
     let mut steps = Vec::new();
     for situation in situations {
-        let own = all
-            .iter()
-            .copied()
-            .filter(|one| Situation::of(one) == situation);
-        steps.extend(by_system(
-            cause,
-            only,
-            &Vec::from_iter(own),
-            situation.title(),
-        ));
+        let own = all.iter().copied().filter(|one| Situation::of(one) == situation);
+        steps.extend(by_system(cause, only, &Vec::from_iter(own), situation.title()));
     }
     let cases = Case::all().filter(|case| case.cause == cause && case.entry.is_none());
     let mut cases = Vec::from_iter(cases.filter(|case| !case.listed().is_empty()));
@@ -93,12 +81,7 @@ pub fn procedures(cause: Cause, client: Option<&str>, only: Option<Flavor>) -> V
             Some([title, _]) => steps.extend(by_system(cause, only, &own, Some(title.into()))),
         }
     }
-    steps.extend(by_system(
-        cause,
-        only,
-        &others,
-        Some(keys::RUNBOOK_OTHER_CASES.into()),
-    ));
+    steps.extend(by_system(cause, only, &others, Some(keys::RUNBOOK_OTHER_CASES.into())));
     steps
 }
 
@@ -113,10 +96,7 @@ pub fn steps_of_entry(id: &str) -> Vec<Step> {
 /// The others stand in for what a log does not show.
 fn is_listed(instruction: &Instruction) -> bool {
     use Condition::{GaveUp, UnknownClient, UnknownSystem};
-    !matches!(
-        instruction.conditions,
-        [UnknownSystem | UnknownClient | GaveUp, ..]
-    )
+    !matches!(instruction.conditions, [UnknownSystem | UnknownClient | GaveUp, ..])
 }
 
 /// One list if both systems have the same steps, and otherwise one for each.
@@ -169,10 +149,7 @@ fn steps(cause: Cause, own: &[&'static Instruction], flavor: Flavor) -> Vec<Step
     if let Some(method) = method.filter(|_| actions.iter().any(Action::is_reset)) {
         Action::add(&mut actions, Advice::Remedy(method), cause);
     }
-    actions
-        .iter()
-        .flat_map(|action| remedy(action, flavor).steps())
-        .collect()
+    actions.iter().flat_map(|action| remedy(action, flavor).steps()).collect()
 }
 
 /// An action in the names of its client, or else in those of the Java client.

@@ -159,17 +159,13 @@ impl Incident {
         fixed.fix = Some(fix);
         let run = fixed.run()?;
         let table = comparison::table(original, &run.trace);
-        let has_failed = Metric::FailedConsumers
-            .of(&run.trace)
-            .is_none_or(|count| count.value > 0);
+        let has_failed = Metric::FailedConsumers.of(&run.trace).is_none_or(|count| count.value > 0);
         // A failover or a change of topics cannot be prevented, only made cheaper.
         let can_mitigate = matches!(fix, Fix::ControlledShutdown | Fix::CooperativeAssignor);
         let effect = if !run.shows_symptom() && !has_failed {
             FixEffect::Resolved
         } else if can_mitigate
-            && METRICS
-                .iter()
-                .any(|metric| table.is_clearly_better(*metric, FIXED, ORIGINAL))
+            && METRICS.iter().any(|metric| table.is_clearly_better(*metric, FIXED, ORIGINAL))
         {
             FixEffect::Mitigated
         } else {

@@ -77,14 +77,7 @@ impl Incident {
             |reasons: Vec<Message>| Message::new(keys::REPLAY_INVALID).with("reason", reasons);
         let scenario =
             scenario::checked(&file.clone().into(), ParseOptions::default()).map_err(|error| {
-                invalid(
-                    error
-                        .problems
-                        .into_iter()
-                        .take(1)
-                        .map(|problem| problem.message)
-                        .collect(),
-                )
+                invalid(error.problems.into_iter().take(1).map(|problem| problem.message).collect())
             })?;
         let [mut before, mut simulation] =
             complete(scenario.play_across(FAULT_AT, Retention::Everything, &Uninterrupted))
@@ -99,18 +92,13 @@ impl Incident {
             events,
             description: Message::new(fault.description)
                 .with("member", self.member())
-                .with(
-                    "duration",
-                    Vec::from_iter(self.duration().map(duration::rounded_up)),
-                ),
+                .with("duration", Vec::from_iter(self.duration().map(duration::rounded_up))),
             symptom: fault.symptom,
         };
         // A drill stops before the symptom is over, and must not name it.
         if let Some(expectation) = asserts.then(|| run.expectation(self, end))
-            && let Some(last) = run
-                .scenario
-                .get_mut("steps")
-                .and_then(|steps| steps.as_array_mut()?.last_mut())
+            && let Some(last) =
+                run.scenario.get_mut("steps").and_then(|steps| steps.as_array_mut()?.last_mut())
         {
             *last = expectation;
         }
@@ -126,10 +114,7 @@ impl Incident {
     ) -> (Trace, Message) {
         let all = [before.drain_events(), events.to_vec()].concat();
         let history = Ownership::of_run(after, &all, self.group(), after.now());
-        let (lag, log) = (
-            history.lag(Workload::default()),
-            after.clients().ownership_log(),
-        );
+        let (lag, log) = (history.lag(Workload::default()), after.clients().ownership_log());
         let source = history.lag_source(Workload::default());
         let disruption =
             Disruption::of_histories(log, FAULT_AT, [(self.group().into(), history)].into_iter());
@@ -161,10 +146,7 @@ impl Incident {
 
 impl Run {
     pub(super) fn has_error(&self, error: &str) -> bool {
-        self.trace
-            .marks
-            .as_ref()
-            .is_some_and(|marks| marks.impact.failures().contains_key(error))
+        self.trace.marks.as_ref().is_some_and(|marks| marks.impact.failures().contains_key(error))
     }
 
     /// Whether a rebalance has begun, even if it has not ended.
@@ -172,10 +154,8 @@ impl Run {
         self.events.iter().any(|event| {
             matches!(
                 event.what,
-                EventKind::StateChanged {
-                    to: GroupState::PreparingRebalance,
-                    ..
-                } | EventKind::TargetAssigned { .. }
+                EventKind::StateChanged { to: GroupState::PreparingRebalance, .. }
+                    | EventKind::TargetAssigned { .. }
             )
         })
     }
@@ -192,17 +172,15 @@ impl Run {
                 .filter_map(|event| event.because.timer())
                 .any(|timer| timers.contains(&timer)),
             Symptom::RepeatedJoins => {
-                events
-                    .filter(|event| matches!(event.what, EventKind::MemberAdded { .. }))
-                    .count()
+                events.filter(|event| matches!(event.what, EventKind::MemberAdded { .. })).count()
                     > 2
             }
             Symptom::CoordinatorOtherThan(old) => events.any(
                 |event| matches!(&event.what, EventKind::CoordinatorFound { by } if **by != **old),
             ),
-            Symptom::CannotJoin(id) => clients
-                .get(id)
-                .is_none_or(|client| client.state() != State::Stable),
+            Symptom::CannotJoin(id) => {
+                clients.get(id).is_none_or(|client| client.state() != State::Stable)
+            }
             Symptom::Error(error) => self.has_error(error),
             Symptom::Rebalance => self.has_rebalanced(),
             Symptom::OffsetsRemoved => {

@@ -69,10 +69,7 @@ impl<'a> Script<'a> {
             script.limit_group_size();
         }
         if incident.cause == Cause::OffsetsExpired || incident.has(Fix::RaiseRetention) {
-            script.configure(
-                "offsetsRetentionMinutes",
-                incident.value(Setting::Retention),
-            );
+            script.configure("offsetsRetentionMinutes", incident.value(Setting::Retention));
         }
         script
     }
@@ -102,14 +99,8 @@ impl<'a> Script<'a> {
             self.consumer.assignor = Some(Assignors::list(&assignors));
         }
         if incident.flavor() == Flavor::Kafka {
-            self.configure(
-                "groupMinSessionTimeoutMs",
-                incident.value(Setting::MinSession),
-            );
-            self.configure(
-                "groupMaxSessionTimeoutMs",
-                incident.value(Setting::MaxSession),
-            );
+            self.configure("groupMinSessionTimeoutMs", incident.value(Setting::MinSession));
+            self.configure("groupMaxSessionTimeoutMs", incident.value(Setting::MaxSession));
         }
     }
 
@@ -117,14 +108,8 @@ impl<'a> Script<'a> {
         let incident = self.incident;
         self.consumer.group_protocol = Some(written::Protocol::Consumer);
         if incident.flavor() == Flavor::Kafka {
-            self.configure(
-                "groupConsumerSessionTimeoutMs",
-                incident.value(Setting::Session),
-            );
-            self.configure(
-                "groupConsumerHeartbeatIntervalMs",
-                incident.value(Setting::Heartbeat),
-            );
+            self.configure("groupConsumerSessionTimeoutMs", incident.value(Setting::Session));
+            self.configure("groupConsumerHeartbeatIntervalMs", incident.value(Setting::Heartbeat));
         }
     }
 
@@ -145,18 +130,12 @@ impl<'a> Script<'a> {
 
     /// The affected consumer, which becomes the leader, and the rest of its group.
     pub(super) fn group(&self) -> Vec<String> {
-        [
-            vec![self.member.clone()],
-            self.peers(self.incident.members() - 1),
-        ]
-        .concat()
+        [vec![self.member.clone()], self.peers(self.incident.members() - 1)].concat()
     }
 
     /// A consumer that is not part of [`Self::group`].
     pub(super) fn newcomer(&self) -> String {
-        self.peers(self.incident.members())
-            .pop()
-            .unwrap_or_default()
+        self.peers(self.incident.members()).pop().unwrap_or_default()
     }
 
     pub(super) fn start_group(&mut self, at: Millis) {
@@ -227,10 +206,7 @@ impl<'a> Script<'a> {
         match incident.flavor() {
             Flavor::Kafka => {
                 let partition = partition_for(incident.group(), OFFSETS_PARTITIONS);
-                set(
-                    "offsetsLeaders",
-                    json!({partition.to_string(): self.coordinator}),
-                );
+                set("offsetsLeaders", json!({partition.to_string(): self.coordinator}));
             }
             Flavor::Kaas => {
                 set("clock", json!("auto"));
@@ -240,10 +216,7 @@ impl<'a> Script<'a> {
         let rebalances = StateQuery::events(EventFilter::Rebalance, 0);
         let last = WrittenStep::Expect(rebalances, json!({"$any": true}).into());
         let steps = self.steps.into_iter().map(|(at, step)| written(at, step));
-        set(
-            "steps",
-            steps.chain([to_serde(last.noted(end, "end"))]).collect(),
-        );
+        set("steps", steps.chain([to_serde(last.noted(end, "end"))]).collect());
         file
     }
 }

@@ -46,20 +46,15 @@ pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
         if gain.line.id > reset.id || !reset.follows_within(&gain.line, RESET_MS) {
             continue;
         }
-        let missing = group
-            .index
-            .within(&[Signal::NoOffset], gain.line.at..=reset.at);
+        let missing = group.index.within(&[Signal::NoOffset], gain.line.at..=reset.at);
         let missing = Vec::from_iter(
             missing.filter(|line| line.id > gain.line.id && line.names_topic(topic)),
         );
         // If an older partition has no offset either, the group does not commit, or has lost its offsets.
         let is_new = |line: &Entry<'_>| {
-            line.topic_partition()
-                .is_some_and(|partition| gains.contains_key(&partition))
+            line.topic_partition().is_some_and(|partition| gains.contains_key(&partition))
         };
-        let no_offset = missing
-            .iter()
-            .find(|line| line.topic_partition() == Some((topic, index)));
+        let no_offset = missing.iter().find(|line| line.topic_partition() == Some((topic, index)));
         let Some(no_offset) = no_offset
             .filter(|line| missing.iter().all(is_new) && !group.roles.contains_key(&line.id))
         else {
@@ -71,9 +66,8 @@ pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
                 && finding.detail.is_none()
                 && lines.any(|line| line.is_from_broker() || line.names_topic(topic))
         });
-        let Some(confidence) = change
-            .map(|change| change.confidence)
-            .or(gain.follows_all.then_some(Low))
+        let Some(confidence) =
+            change.map(|change| change.confidence).or(gain.follows_all.then_some(Low))
         else {
             continue;
         };
@@ -82,12 +76,7 @@ pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
             confidence,
             vec![gain.line, *no_offset, reset],
         );
-        group.report(
-            finding
-                .with("partition", index)
-                .with("offset", offset)
-                .about(topic),
-        );
+        group.report(finding.with("partition", index).with("offset", offset).about(topic));
     }
 }
 
@@ -95,11 +84,7 @@ pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
 fn gains<'a>(group: &Group<'a>) -> BTreeMap<(&'a str, u32), Gain<'a>> {
     let mut topics = BTreeMap::<&str, (i64, BTreeSet<u32>)>::new();
     let (mut readers, mut gains) = (BTreeSet::new(), BTreeMap::new());
-    for line in group
-        .entries
-        .iter()
-        .filter(|line| line.kind() == Some(Kind::Gain))
-    {
+    for line in group.entries.iter().filter(|line| line.kind() == Some(Kind::Gain)) {
         for (topic, indexes) in line.event.partitions().unwrap_or_default().by_topic {
             let (since, old) = topics.entry(topic).or_insert((line.at, BTreeSet::new()));
             let is_reader = !readers.insert((line.event.writer(), topic));
@@ -110,10 +95,7 @@ fn gains<'a>(group: &Group<'a>) -> BTreeMap<(&'a str, u32), Gain<'a>> {
             let highest = old.last().copied().unwrap_or(0);
             let follows_all = old.len() > usize_of(highest);
             for index in indexes.into_iter().filter(|index| *index > highest) {
-                gains.entry((topic, index)).or_insert(Gain {
-                    line: *line,
-                    follows_all,
-                });
+                gains.entry((topic, index)).or_insert(Gain { line: *line, follows_all });
             }
         }
     }

@@ -34,12 +34,8 @@ pub(super) fn apply<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
             })),
         }
     }
-    let in_listener: BTreeSet<_> = waits
-        .iter()
-        .chain(waiting.values())
-        .flatten()
-        .map(|entry| entry.id)
-        .collect();
+    let in_listener: BTreeSet<_> =
+        waits.iter().chain(waiting.values()).flatten().map(|entry| entry.id).collect();
     for wait in waits {
         report(group, wait);
     }
@@ -64,9 +60,7 @@ pub(super) fn apply<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
             recent.any(|line| in_listener.contains(&line.id) && line.is_about_consumer_of(entry))
         };
         let mut lines = finding.evidence.iter();
-        if lines
-            .clone()
-            .any(|entry| entry.signal() == Signal::Revoking)
+        if lines.clone().any(|entry| entry.signal() == Signal::Revoking)
             && lines.all(|entry| entry.is_from_broker() || is_in_listener(entry))
         {
             finding.detail = Some(Detail::BlockedListener);

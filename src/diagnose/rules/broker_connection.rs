@@ -54,34 +54,21 @@ pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
         group.remark(Harmless::OtherBroker, &lasting);
     } else if is_brief && is_from(Program::FranzGo) && has_gone_on(group, &lasting) {
         group.report(
-            Finding::new(
-                Cause::CoordinatorMoved,
-                Low,
-                keys::BROKER_WENT_AWAY,
-                lasting,
-            )
-            .rivalled_by(rivals::CONNECTION),
+            Finding::new(Cause::CoordinatorMoved, Low, keys::BROKER_WENT_AWAY, lasting)
+                .rivalled_by(rivals::CONNECTION),
         );
     } else if are_isolated && has(NoBrokers) {
         group.remark(Unexplained::BriefDisconnects, &lasting);
     } else if is_brief || !(has(BrokerUnreachable) || has(NoBrokers)) {
         group.remark(Unexplained::Connection, &lasting);
     } else {
-        let confidence = if has(NoBrokers) || !has_worked {
-            High
-        } else {
-            Medium
-        };
+        let confidence = if has(NoBrokers) || !has_worked { High } else { Medium };
         // A bootstrap address is the user's own, and has a negative id.
         let is_advertised = |entry: &Entry<'_>| entry.node().is_some() && is_loopback(entry);
         let detail = (lasting.iter().any(is_advertised) && !group.index.has(WORKING))
             .then_some(Detail::LoopbackAddress);
-        let finding = Finding::new(
-            Cause::BrokerUnreachable,
-            confidence,
-            keys::NO_CONNECTION,
-            lasting,
-        );
+        let finding =
+            Finding::new(Cause::BrokerUnreachable, confidence, keys::NO_CONNECTION, lasting);
         group.report(finding.detailed(detail).lasting(longest_ms.unsigned_abs()));
     }
 }

@@ -51,26 +51,15 @@ pub(super) fn apply(group: &mut Group<'_>, cluster: &Cluster<'_>) {
             continue;
         }
         let is_one_client = first.joined.client().is_some()
-            && chain
-                .iter()
-                .all(|one| one.joined.client() == first.joined.client());
-        let may_be_stalls = chain
-            .iter()
-            .all(|one| one.left.at - one.joined.at >= POLL_INTERVAL_MS);
-        let summary = if may_be_stalls {
-            keys::CHURN_OR_STALLS
-        } else {
-            keys::CHURN
-        };
+            && chain.iter().all(|one| one.joined.client() == first.joined.client());
+        let may_be_stalls = chain.iter().all(|one| one.left.at - one.joined.at >= POLL_INTERVAL_MS);
+        let summary = if may_be_stalls { keys::CHURN_OR_STALLS } else { keys::CHURN };
         let confidence = if !may_be_stalls && is_one_client && chain.len() > CHAIN_MIN {
             Confidence::High
         } else {
             Confidence::Medium
         };
-        let evidence = chain
-            .iter()
-            .flat_map(|one| [one.joined, one.left])
-            .collect();
+        let evidence = chain.iter().flat_map(|one| [one.joined, one.left]).collect();
         let count = u64_of(chain.len());
         let period_ms = last.joined.at.abs_diff(first.joined.at) / (count - 1);
         group.report(
@@ -85,9 +74,7 @@ pub(super) fn apply(group: &mut Group<'_>, cluster: &Cluster<'_>) {
 fn are_alike(chain: &[Membership<'_>]) -> bool {
     let lengths = chain.iter().map(|one| one.left.at - one.joined.at);
     let (shortest, longest) = (lengths.clone().min(), lengths.max());
-    shortest
-        .zip(longest)
-        .is_some_and(|(shortest, longest)| 4 * longest <= 5 * shortest)
+    shortest.zip(longest).is_some_and(|(shortest, longest)| 4 * longest <= 5 * shortest)
 }
 
 /// The most short memberships that do not overlap.
@@ -105,36 +92,25 @@ fn successive_memberships<'a>(group: &Group<'a>, cluster: &Cluster<'_>) -> Vec<M
             signal => matches!(signal, Added | Joined),
         };
         if is_join {
-            joins
-                .entry((writer, entry.event.get(Field::Member)))
-                .or_insert(entry);
+            joins.entry((writer, entry.event.get(Field::Member))).or_insert(entry);
             continue;
         }
         // The member ids of kafka-go have spaces, so no pattern captures one at the end of a line.
         let named = match entry.program {
             Program::KafkaGo => {
                 let open = joins.range((writer, None)..).take(NEIGHBOURS_MAX);
-                open.filter_map(|((_, member), _)| *member)
-                    .find(|member| entry.says(&[member]))
+                open.filter_map(|((_, member), _)| *member).find(|member| entry.says(&[member]))
             }
             _ => None,
         };
         let open_joins =
             [named.or(entry.member), None].map(|member| joins.remove(&(writer, member)));
-        if let Some(joined) = open_joins
-            .into_iter()
-            .flatten()
-            .min_by_key(|joined| joined.id)
+        if let Some(joined) = open_joins.into_iter().flatten().min_by_key(|joined| joined.id)
             && entry.at - joined.at <= SHORT_MS
             && !is_moved_task(&entry, cluster)
-            && memberships
-                .last()
-                .is_none_or(|last| last.left.id < joined.id)
+            && memberships.last().is_none_or(|last| last.left.id < joined.id)
         {
-            memberships.push(Membership {
-                joined,
-                left: entry,
-            });
+            memberships.push(Membership { joined, left: entry });
         }
     }
     memberships

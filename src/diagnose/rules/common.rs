@@ -46,12 +46,8 @@ const WORKS_AGAIN: &[Signal] = &[
     Signal::OffsetFound,
     Signal::PartitionLoaded,
 ];
-const CLOSING: &[Signal] = &[
-    Signal::Left,
-    Signal::LeftWithoutReason,
-    Signal::SessionEnded,
-    Signal::Stopping,
-];
+const CLOSING: &[Signal] =
+    &[Signal::Left, Signal::LeftWithoutReason, Signal::SessionEnded, Signal::Stopping];
 
 /// Whether a finding can have cost the consumer of `symptom` its membership.
 pub fn removes_member<'a>(finding: &Finding<'a>, line: &Entry<'a>, symptom: &Entry<'a>) -> bool {
@@ -104,25 +100,15 @@ pub fn has_recovered(episode: &[Entry<'_>], group: &Group<'_>, cluster: &Cluster
         // Sarama closes the clients of producers with the same words.
         .filter(|stop| (stop.program, stop.signal()) != (Program::Sarama, Signal::Stopping));
     // A line that names no group is followed by one that does.
-    let of_any_group = cluster
-        .joins
-        .next_of_consumer(WORKING, last)
-        .filter(|_| group.id.is_none());
-    let mut next = group
-        .index
-        .next_of_consumer(WORKS_AGAIN, last)
-        .into_iter()
-        .chain(of_any_group);
+    let of_any_group = cluster.joins.next_of_consumer(WORKING, last).filter(|_| group.id.is_none());
+    let mut next = group.index.next_of_consumer(WORKS_AGAIN, last).into_iter().chain(of_any_group);
     next.any(|line| line.at - last.at < LASTING_MS)
         || span(episode) < CLOSING_MS && stops.any(|stop| stop.is_about_consumer_of(last))
 }
 
 /// The completed rebalances with a very high generation, if the log is too short to show their rate.
 pub fn at_high_generation<'a>(group: &Group<'a>, cluster: &Cluster<'_>) -> Vec<Entry<'a>> {
-    let is_short = group
-        .entries
-        .first()
-        .is_some_and(|first| cluster.end - first.at < SHORT_LOG_MS);
+    let is_short = group.entries.first().is_some_and(|first| cluster.end - first.at < SHORT_LOG_MS);
     let mut high = group.open(&[Signal::Joined, Signal::Stable]);
     high.retain(|entry| {
         is_short
@@ -146,9 +132,7 @@ pub fn is_loopback(entry: &Entry<'_>) -> bool {
 
 /// Sarama logs no leave, and closes the clients of producers with the same words as that of a group.
 pub fn is_close_of_sarama(stop: &Entry<'_>, group: &Group<'_>) -> bool {
-    let mut ends = group
-        .index
-        .within(&[Signal::SessionEnded], stop.window(CLOSING_MS, 0));
+    let mut ends = group.index.within(&[Signal::SessionEnded], stop.window(CLOSING_MS, 0));
     stop.program == Program::Sarama
         && ends.any(|end| end.id < stop.id && end.is_about_consumer_of(stop))
 }

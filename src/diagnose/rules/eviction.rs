@@ -11,11 +11,8 @@ use crate::incident::Cause;
 use crate::{keys, rivals};
 
 pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
-    let mut unknown = group.attribute(
-        &[Signal::UnknownMember, Signal::EpochFenced],
-        STALL_MS,
-        removes_member,
-    );
+    let mut unknown =
+        group.attribute(&[Signal::UnknownMember, Signal::EpochFenced], STALL_MS, removes_member);
     // A log that covers the membership would show a poll timeout or a move. kafkajs and the Go
     // clients have no poll timeout.
     unknown.retain(|entry| {
@@ -24,9 +21,7 @@ pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
             Program::Kafkajs | Program::Sarama | Program::KafkaGo | Program::FranzGo
         ) || group.index.previous(WORKING, entry).is_some()
     });
-    let is_covered = unknown
-        .iter()
-        .any(|entry| group.index.previous(WORKING, entry).is_some());
+    let is_covered = unknown.iter().any(|entry| group.index.previous(WORKING, entry).is_some());
     group.report(
         Finding::new(
             Cause::SessionTimeout,

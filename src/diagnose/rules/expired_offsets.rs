@@ -36,40 +36,23 @@ pub(super) fn apply<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
     // kaas never expires offsets.
     if cluster.is_kaas
         || lost.iter().any(|entry| {
-            group
-                .index
-                .previous(&[Joined], entry)
-                .is_some_and(|joined| joined.has_kaas_member_id())
+            group.index.previous(&[Joined], entry).is_some_and(|joined| joined.has_kaas_member_id())
         })
     {
-        let missing: Vec<_> = lost
-            .into_iter()
-            .filter(|entry| entry.signal() == NoOffset)
-            .collect();
+        let missing: Vec<_> = lost.into_iter().filter(|entry| entry.signal() == NoOffset).collect();
         group.remark(Unexplained::KaasOffsets, &missing);
     } else {
-        group.report(Finding::new(
-            Cause::OffsetsExpired,
-            Medium,
-            keys::OFFSETS_LOST,
-            lost,
-        ));
+        group.report(Finding::new(Cause::OffsetsExpired, Medium, keys::OFFSETS_LOST, lost));
     }
-    group.attribute(&[NoOffset], FETCH_MS, |finding, _, _| {
-        finding.cause == Cause::OffsetsExpired
-    });
+    group.attribute(&[NoOffset], FETCH_MS, |finding, _, _| finding.cause == Cause::OffsetsExpired);
 }
 
 /// Brokers before 4.0 log which group they delete.
 fn deletions<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
-    let is_temporary = group
-        .id
-        .is_some_and(|id| id.starts_with("console-consumer-"));
+    let is_temporary = group.id.is_some_and(|id| id.starts_with("console-consumer-"));
     for deleted in group.open(&[GroupDeleted]) {
-        let cleanup = cluster
-            .index
-            .within(&[OffsetsExpired], deleted.window(STEP_MS, CLEANUP_MS))
-            .next();
+        let cleanup =
+            cluster.index.within(&[OffsetsExpired], deleted.window(STEP_MS, CLEANUP_MS)).next();
         let returned = group
             .index
             .next(&[NoOffset], &deleted)
@@ -82,13 +65,9 @@ fn deletions<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
             _ => continue,
         };
         let emptied = group.index.previous(&[Empty], &deleted);
-        let idle_ms = emptied.map_or(0, |emptied| {
-            returned.unwrap_or(deleted).at.abs_diff(emptied.at)
-        });
-        let evidence = [emptied, Some(deleted), cleanup, returned]
-            .into_iter()
-            .flatten()
-            .collect();
+        let idle_ms =
+            emptied.map_or(0, |emptied| returned.unwrap_or(deleted).at.abs_diff(emptied.at));
+        let evidence = [emptied, Some(deleted), cleanup, returned].into_iter().flatten().collect();
         group.report(
             Finding::new(Cause::OffsetsExpired, confidence, summary, evidence).lasting(idle_ms),
         );
@@ -101,11 +80,8 @@ fn restarts<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
         let Some(left) = group.index.previous(&[Empty, Left], &returned) else {
             continue;
         };
-        let counted_by: &[_] = if returned.signal() == Joined {
-            &[Joined]
-        } else {
-            &[Empty, EpochBumped]
-        };
+        let counted_by: &[_] =
+            if returned.signal() == Joined { &[Joined] } else { &[Empty, EpochBumped] };
         let before = group
             .index
             .previous(counted_by, &returned)
@@ -115,17 +91,12 @@ fn restarts<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
             .zip(returned.number(Field::Generation));
         let is_new = generations
             .is_some_and(|(old, new)| new < old || (new == old && returned.signal() == Joined));
-        let cleanup = cluster
-            .index
-            .within(&[OffsetsExpired], left.at..=returned.at)
-            .find(|cleanup| {
+        let cleanup =
+            cluster.index.within(&[OffsetsExpired], left.at..=returned.at).find(|cleanup| {
                 left.get(Field::Partition)
                     .is_none_or(|partition| cleanup.get(Field::Partition) == Some(partition))
             });
-        let missing = group
-            .index
-            .within(&[NoOffset], returned.window(0, FETCH_MS))
-            .next();
+        let missing = group.index.within(&[NoOffset], returned.window(0, FETCH_MS)).next();
 
         if !is_new
             || returned.at - left.at < RETENTION_MS_MIN
@@ -134,21 +105,11 @@ fn restarts<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
         {
             continue;
         }
-        let confidence = if cleanup.and(missing).is_some() {
-            High
-        } else {
-            Medium
-        };
-        let evidence = [Some(left), cleanup, Some(returned), missing]
-            .into_iter()
-            .flatten()
-            .collect();
-        let finding = Finding::new(
-            Cause::OffsetsExpired,
-            confidence,
-            keys::OFFSETS_EXPIRED,
-            evidence,
-        );
+        let confidence = if cleanup.and(missing).is_some() { High } else { Medium };
+        let evidence =
+            [Some(left), cleanup, Some(returned), missing].into_iter().flatten().collect();
+        let finding =
+            Finding::new(Cause::OffsetsExpired, confidence, keys::OFFSETS_EXPIRED, evidence);
         group.report(finding.lasting(returned.at.abs_diff(left.at)));
     }
 }

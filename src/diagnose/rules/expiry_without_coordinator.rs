@@ -17,11 +17,8 @@ const SESSION_MS: i64 = MINUTE;
 /// Consumers often share a client id, so one failed commit near an expiry may be chance.
 const WAITS_MIN: usize = 2;
 
-const EXPIRY: &[Signal] = &[
-    Signal::SessionExpired,
-    Signal::HeartbeatTimeout,
-    Signal::UnknownMember,
-];
+const EXPIRY: &[Signal] =
+    &[Signal::SessionExpired, Signal::HeartbeatTimeout, Signal::UnknownMember];
 
 pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
     let mut waits = group.open(&[Signal::CommitFailed]);

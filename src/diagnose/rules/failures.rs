@@ -15,19 +15,13 @@ const EXCEPTION_MS: i64 = SECOND;
 /// A retry this close to a failed record is for that record.
 pub const RETRY_MS: i64 = MINUTE;
 
-pub const ATTEMPTS: &[Signal] = &[
-    Signal::RecordFailed,
-    Signal::RecordRetried,
-    Signal::Seek,
-    Signal::Undeserializable,
-];
+pub const ATTEMPTS: &[Signal] =
+    &[Signal::RecordFailed, Signal::RecordRetried, Signal::Seek, Signal::Undeserializable];
 
 /// Whether the log of a line has one of the ordered `failures`, from `before` ms earlier to `after` ms later.
 pub fn near(line: &Entry<'_>, failures: &[Entry<'_>], before: i64, after: i64) -> bool {
     let close = during(failures, &line.window(before, after)).iter();
-    close
-        .take(NEIGHBOURS_MAX)
-        .any(|failure| failure.file == line.file)
+    close.take(NEIGHBOURS_MAX).any(|failure| failure.file == line.file)
 }
 
 /// How often the commonest message occurs. A framework logs several messages for one delivery.
@@ -44,9 +38,7 @@ pub fn retries<'a>(failures: &[Entry<'a>], group: &Group<'a>) -> Vec<Entry<'a>> 
     let mut lines = group.open(ATTEMPTS);
     lines.retain(|line| {
         near(line, failures, RETRY_MS, RETRY_MS)
-            && failures
-                .binary_search_by_key(&line.id, |own| own.id)
-                .is_err()
+            && failures.binary_search_by_key(&line.id, |own| own.id).is_err()
     });
     lines
 }
@@ -55,11 +47,8 @@ pub fn retries<'a>(failures: &[Entry<'a>], group: &Group<'a>) -> Vec<Entry<'a>> 
 pub fn beside<'a>(failures: &[Entry<'a>], group: &Group<'a>) -> Vec<Entry<'a>> {
     let mut writes = failures.to_vec();
     writes.retain(|line| matches!(line.kind(), Some(Kind::DeadLetter | Kind::LostLetter)));
-    let mut lines = group.open(&[
-        Signal::TopicNotAuthorized,
-        Signal::TopicMissing,
-        Signal::TopicUnknown,
-    ]);
+    let mut lines =
+        group.open(&[Signal::TopicNotAuthorized, Signal::TopicMissing, Signal::TopicUnknown]);
     lines.retain(|line| near(line, &writes, EXCEPTION_MS, EXCEPTION_MS));
     lines
 }
@@ -74,9 +63,7 @@ pub fn explain<'a>(failures: &mut Vec<Entry<'a>>, group: &Group<'a>) -> Option<M
     ]);
     lines.retain(|line| line.fault.is_some() && near(line, failures, EXCEPTION_MS, EXCEPTION_MS));
     let clearest = *lines.iter().min_by_key(|line| line.fault)?;
-    let is_of_registry = failures
-        .iter()
-        .any(|line| line.signal() == Signal::Undeserializable)
+    let is_of_registry = failures.iter().any(|line| line.signal() == Signal::Undeserializable)
         || lines.iter().any(|line| line.fault == Some(Fault::Schema));
     failures.push(clearest);
     failures.extend(lines.iter().find(|line| line.get(Field::Setting).is_some()));

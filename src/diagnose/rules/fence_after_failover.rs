@@ -19,31 +19,16 @@ const REACHED_MS: i64 = MINUTE;
 
 pub(super) fn apply<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
     let follows_failover = |fence: &Entry<'_>| {
-        let signals = [
-            GroupLoaded,
-            Moved,
-            CoordinatorLost,
-            NotCoordinator,
-            Redirected,
-        ];
-        let load = cluster
-            .index
-            .previous(&[PartitionLoaded], fence)
-            .filter(|_| group.id.is_none());
-        group
-            .index
-            .previous(&signals, fence)
-            .or(load)
-            .is_some_and(|moved| {
-                let mut since = group
-                    .index
-                    .within(&[Added, Joined, Routine], moved.at..=fence.at);
-                let is_join = |line: Entry<'_>| {
-                    line.signal() != Routine
-                        || line.is_from_broker() && line.get(Field::Instance).is_some()
-                };
-                fence.follows_within(&moved, REACHED_MS) && !since.any(is_join)
-            })
+        let signals = [GroupLoaded, Moved, CoordinatorLost, NotCoordinator, Redirected];
+        let load = cluster.index.previous(&[PartitionLoaded], fence).filter(|_| group.id.is_none());
+        group.index.previous(&signals, fence).or(load).is_some_and(|moved| {
+            let mut since = group.index.within(&[Added, Joined, Routine], moved.at..=fence.at);
+            let is_join = |line: Entry<'_>| {
+                line.signal() != Routine
+                    || line.is_from_broker() && line.get(Field::Instance).is_some()
+            };
+            fence.follows_within(&moved, REACHED_MS) && !since.any(is_join)
+        })
     };
     let shows_fixed_release = |line: &Entry<'_>| {
         line.pattern.is_consumer_protocol
@@ -54,10 +39,6 @@ pub(super) fn apply<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
         && fences.iter().all(follows_failover)
         && !group.entries.iter().any(shows_fixed_release)
     {
-        group.report(Finding::of_case(
-            &Case::FENCED_AFTER_FAILOVER,
-            Medium,
-            fences,
-        ));
+        group.report(Finding::of_case(&Case::FENCED_AFTER_FAILOVER, Medium, fences));
     }
 }

@@ -24,18 +24,12 @@ pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
 
 /// Errors after which a client tries again, and that pass by themselves.
 fn retries(group: &mut Group<'_>, signal: Signal, harmless: Harmless) {
-    for run in group
-        .open(&[signal])
-        .chunk_by(|one, next| next.at - one.at <= RESEND_MS)
-    {
+    for run in group.open(&[signal]).chunk_by(|one, next| next.at - one.at <= RESEND_MS) {
         if span(run) >= RETURNING_MS {
             group.remark(Unexplained::Error, run);
         }
     }
-    for run in group
-        .open(&[signal])
-        .chunk_by(|one, next| next.at - one.at <= PASSING_MS)
-    {
+    for run in group.open(&[signal]).chunk_by(|one, next| next.at - one.at <= PASSING_MS) {
         if span(run) < PASSING_MS && run.len() < LINES_MAX {
             group.remark(harmless, run);
         } else {

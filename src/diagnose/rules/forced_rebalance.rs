@@ -12,11 +12,6 @@ use crate::keys;
 pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
     let forced = group.open(&[Signal::ForcedRebalance]);
     let confidence = if forced.len() > 1 { High } else { Low };
-    let finding = Finding::new(
-        Cause::RebalanceLoop,
-        confidence,
-        keys::FORCED_REBALANCES,
-        forced,
-    );
+    let finding = Finding::new(Cause::RebalanceLoop, confidence, keys::FORCED_REBALANCES, forced);
     group.report(finding.detailed(Detail::ConfigTopicBehind));
 }

@@ -24,14 +24,11 @@ pub(super) fn apply(group: &mut Group<'_>, cluster: &Cluster<'_>) {
     let mut losses = group.open(&[Signal::BrokerSetChanged]);
     losses.retain(|entry| {
         brokers(entry, Field::After) < brokers(entry, Field::Before)
-            && !group
-                .index
-                .has_within(&[Signal::BrokerStopping], entry.window(STOP_MS, 0))
+            && !group.index.has_within(&[Signal::BrokerStopping], entry.window(STOP_MS, 0))
     });
     group.remark(Unexplained::BrokerLost, &losses);
-    for run in group
-        .open(&[Signal::StaleAssignment])
-        .chunk_by(|one, next| next.at - one.at <= REREAD_MS)
+    for run in
+        group.open(&[Signal::StaleAssignment]).chunk_by(|one, next| next.at - one.at <= REREAD_MS)
     {
         if span(run) < FAILOVER_MS {
             group.remark(Harmless::StaleAssignment, run);

@@ -12,9 +12,8 @@ use crate::timeline::{Entry, NEIGHBOURS_MAX};
 
 pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
     let lines = || group.entries.iter().filter(|entry| !entry.is_from_broker());
-    let last_seen: BTreeMap<_, _> = lines()
-        .map(|entry| (entry.event.get(Field::Member), entry.id))
-        .collect();
+    let last_seen: BTreeMap<_, _> =
+        lines().map(|entry| (entry.event.get(Field::Member), entry.id)).collect();
     let mut known = BTreeSet::new();
     // For each process, the last join of each member that has not left.
     let mut members = BTreeMap::<_, BTreeMap<_, Entry<'_>>>::new();
@@ -39,11 +38,7 @@ pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
                 && last_seen.get(&old.member).is_some_and(|id| *id < entry.id)
         };
         if known.insert(entry.member)
-            && let Some(old) = of_process
-                .values()
-                .take(NEIGHBOURS_MAX)
-                .find(is_replaced)
-                .copied()
+            && let Some(old) = of_process.values().take(NEIGHBOURS_MAX).find(is_replaced).copied()
         {
             of_process.remove(&old.member);
             restarts.push(*entry);

@@ -29,16 +29,8 @@ fn waits(group: &mut Group<'_>, signal: Signal, cause: Cause) {
     };
     let progress = [WORKING, &[Signal::OffsetFound, Signal::NoOffset]].concat();
     let is_one_wait = |one: &Entry<'_>, next: &Entry<'_>| {
-        let has_ended = group
-            .index
-            .next(&progress, one)
-            .is_some_and(|line| line.id < next.id);
-        next.at - one.at
-            <= if has_ended {
-                RESUMED_GAP_MS
-            } else {
-                WAITING_GAP_MS
-            }
+        let has_ended = group.index.next(&progress, one).is_some_and(|line| line.id < next.id);
+        next.at - one.at <= if has_ended { RESUMED_GAP_MS } else { WAITING_GAP_MS }
     };
     let entries = group.open(&[signal]);
     let runs: Vec<_> = entries.chunk_by(is_one_wait).collect();

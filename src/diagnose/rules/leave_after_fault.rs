@@ -9,9 +9,5 @@ use crate::group::{Cluster, Group};
 const LEAVE_MS: i64 = SECOND;
 
 pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
-    group.attribute(
-        &[Signal::Left, Signal::LeftWithoutReason],
-        LEAVE_MS,
-        removes_member,
-    );
+    group.attribute(&[Signal::Left, Signal::LeftWithoutReason], LEAVE_MS, removes_member);
 }

@@ -30,12 +30,8 @@ pub(super) fn apply(group: &mut Group<'_>, cluster: &Cluster<'_>) {
     if let Some(generation) = immediate_generation(&completed) {
         // The line that begins a rebalance names the member that asked for it.
         let evidence = group.open(&[Signal::Stable, Signal::Rebalance, Signal::Rejoined]);
-        let finding = Finding::new(
-            Cause::RebalanceLoop,
-            Medium,
-            keys::IMMEDIATE_REBALANCES,
-            evidence,
-        );
+        let finding =
+            Finding::new(Cause::RebalanceLoop, Medium, keys::IMMEDIATE_REBALANCES, evidence);
         return group.report(finding.with("generation", generation));
     }
     let high = at_high_generation(group, cluster);
@@ -56,18 +52,13 @@ pub(super) fn apply(group: &mut Group<'_>, cluster: &Cluster<'_>) {
 /// A very high generation that was completed at once after the one before it.
 /// Only a broker also logs the join or leave that would explain the two rounds of a cooperative rebalance.
 fn immediate_generation(completed: &[Entry<'_>]) -> Option<u64> {
-    completed
-        .iter()
-        .zip(completed.iter().skip(1))
-        .find_map(|(one, next)| {
-            let (old, new) = one
-                .number(Field::Generation)
-                .zip(next.number(Field::Generation))?;
-            (next.is_from_broker()
-                && new > old
-                && new >= LOOP_GENERATION
-                && !next.pattern.is_consumer_protocol
-                && next.follows_within(one, AT_ONCE_MS))
-            .then_some(new)
-        })
+    completed.iter().zip(completed.iter().skip(1)).find_map(|(one, next)| {
+        let (old, new) = one.number(Field::Generation).zip(next.number(Field::Generation))?;
+        (next.is_from_broker()
+            && new > old
+            && new >= LOOP_GENERATION
+            && !next.pattern.is_consumer_protocol
+            && next.follows_within(one, AT_ONCE_MS))
+        .then_some(new)
+    })
 }

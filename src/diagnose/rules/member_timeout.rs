@@ -13,42 +13,18 @@ use crate::timeline::Entry;
 
 pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
     for (signal, cause, confidence, summary) in [
-        (
-            Signal::SyncTimeout,
-            Cause::SyncTimeout,
-            High,
-            keys::SYNC_TIMEOUT,
-        ),
-        (
-            Signal::RejoinTimeout,
-            Cause::RebalanceTimeout,
-            High,
-            keys::REJOIN_TIMEOUT,
-        ),
-        (
-            Signal::SessionExpired,
-            Cause::SessionTimeout,
-            High,
-            keys::SESSION_EXPIRED,
-        ),
-        (
-            Signal::HeartbeatTimeout,
-            Cause::SessionTimeout,
-            Medium,
-            keys::HEARTBEAT_TIMEOUT,
-        ),
+        (Signal::SyncTimeout, Cause::SyncTimeout, High, keys::SYNC_TIMEOUT),
+        (Signal::RejoinTimeout, Cause::RebalanceTimeout, High, keys::REJOIN_TIMEOUT),
+        (Signal::SessionExpired, Cause::SessionTimeout, High, keys::SESSION_EXPIRED),
+        (Signal::HeartbeatTimeout, Cause::SessionTimeout, Medium, keys::HEARTBEAT_TIMEOUT),
     ] {
         let evidence = group.attribute(&[signal], STALL_MS, |finding, line, symptom| {
-            let is_other_member = line
-                .member
-                .zip(symptom.member)
-                .is_some_and(|(one, other)| one != other);
+            let is_other_member =
+                line.member.zip(symptom.member).is_some_and(|(one, other)| one != other);
             removes_member(finding, line, symptom)
                 && (finding.affects_whole_group() || !is_other_member)
         });
-        let is_streams = evidence
-            .iter()
-            .any(|entry| entry.kind() == Some(Kind::Streams));
+        let is_streams = evidence.iter().any(|entry| entry.kind() == Some(Kind::Streams));
         let finding = Finding::new(cause, confidence, summary, evidence);
         group.report(towards_one_broker(
             finding.detailed(is_streams.then_some(Detail::StreamsProtocol)),

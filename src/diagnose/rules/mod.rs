@@ -83,11 +83,7 @@ enum When {
 
 macro_rules! rule {
     ($module:ident, $when:expr) => {
-        Rule {
-            name: stringify!($module),
-            when: $when,
-            apply: $module::apply,
-        }
+        Rule { name: stringify!($module), when: $when, apply: $module::apply }
     };
 }
 

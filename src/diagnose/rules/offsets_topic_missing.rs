@@ -24,18 +24,10 @@ pub(super) fn apply<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
     if span(failures) < STARTUP_MS && cluster.last_join >= Some(last.at) {
         return group.remark(Harmless::Startup, &group_failures);
     }
-    if group
-        .entries
-        .first()
-        .is_some_and(|start| start.at > last.at + STARTUP_MS)
-    {
+    if group.entries.first().is_some_and(|start| start.at > last.at + STARTUP_MS) {
         return;
     }
-    let evidence = if group_failures.is_empty() {
-        vec![*first, *last]
-    } else {
-        group_failures
-    };
+    let evidence = if group_failures.is_empty() { vec![*first, *last] } else { group_failures };
     let has_none = |entry: &Entry<'_>| {
         entry.number(Field::Count) == Some(0)
             || entry.says(&[

@@ -29,10 +29,7 @@ pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
     let members = BTreeSet::from_iter(members.map(|line| line.event.writer()));
     let mut clients = BTreeMap::<_, BTreeSet<_>>::new();
     for line in &group.entries {
-        clients
-            .entry(line.process_key())
-            .or_default()
-            .extend(line.event.get(Field::Client));
+        clients.entry(line.process_key()).or_default().extend(line.event.get(Field::Client));
     }
     // The restore consumers of Kafka Streams use `assign()` too, but have no group.
     let outsiders = group.index.of(Signal::ManualAssignment).iter().rev();
@@ -42,13 +39,8 @@ pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
     let mut evidence = Vec::new();
     for refusal in group.open(&[Signal::UnknownMember, Signal::CommitAfterRebalance]) {
         // An exception names no client, so then its process must have only one.
-        let only = clients
-            .get(&refusal.process_key())
-            .filter(|all| all.len() == 1);
-        let client = refusal
-            .event
-            .get(Field::Client)
-            .or_else(|| only?.first().copied());
+        let only = clients.get(&refusal.process_key()).filter(|all| all.len() == 1);
+        let client = refusal.event.get(Field::Client).or_else(|| only?.first().copied());
         if let Some(assigned) = outsiders.get(&(refusal.file, refusal.process, client)) {
             evidence.extend([*assigned, refusal]);
         }

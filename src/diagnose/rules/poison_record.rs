@@ -25,16 +25,9 @@ pub(super) fn apply(group: &mut Group<'_>, cluster: &Cluster<'_>) {
 
 fn undeserializable(group: &mut Group<'_>) {
     let unreadable = group.open(&[Signal::Undeserializable]);
-    let has_offset = unreadable
-        .iter()
-        .any(|entry| entry.get(Field::Offset).is_some());
+    let has_offset = unreadable.iter().any(|entry| entry.get(Field::Offset).is_some());
     let confidence = if has_offset { High } else { Medium };
-    let finding = Finding::new(
-        Cause::PoisonRecord,
-        confidence,
-        keys::UNDESERIALIZABLE,
-        unreadable,
-    );
+    let finding = Finding::new(Cause::PoisonRecord, confidence, keys::UNDESERIALIZABLE, unreadable);
     group.report(finding.detailed(Detail::Deserialization));
 }
 
@@ -43,11 +36,7 @@ fn same_offset(group: &mut Group<'_>, cluster: &Cluster<'_>) {
     for entry in group.open(&[Signal::RecordFailed, Signal::Seek]) {
         if let Some(offset) = entry.number(Field::Offset) {
             by_record
-                .entry((
-                    entry.event.get(Field::Topic),
-                    entry.number(Field::Partition),
-                    offset,
-                ))
+                .entry((entry.event.get(Field::Topic), entry.number(Field::Partition), offset))
                 .or_default()
                 .push(entry);
         }
@@ -61,11 +50,7 @@ fn same_offset(group: &mut Group<'_>, cluster: &Cluster<'_>) {
         // An application may also seek to one offset after each rebalance.
         let follows_error = |entry: &Entry<'_>| {
             group.index.has_within(
-                &[
-                    Signal::OtherError,
-                    Signal::RecordFailed,
-                    Signal::RecordRetried,
-                ],
+                &[Signal::OtherError, Signal::RecordFailed, Signal::RecordRetried],
                 entry.window(SEEK_MS, SEEK_MS),
             )
         };
@@ -88,11 +73,7 @@ fn same_offset(group: &mut Group<'_>, cluster: &Cluster<'_>) {
         } else {
             Finding::new(Cause::PoisonRecord, confidence, keys::SAME_OFFSET, attempts)
         };
-        group.report(
-            finding
-                .with("offset", offset)
-                .with("count", failures.max(seeks)),
-        );
+        group.report(finding.with("offset", offset).with("count", failures.max(seeks)));
     }
 }
 

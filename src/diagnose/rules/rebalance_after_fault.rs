@@ -9,10 +9,6 @@ use crate::group::{Cluster, Group};
 const NOTICE_MS: i64 = 10 * SECOND;
 
 pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
-    let started = [
-        Signal::Rebalance,
-        Signal::RebalanceInProgress,
-        Signal::EpochBumped,
-    ];
+    let started = [Signal::Rebalance, Signal::RebalanceInProgress, Signal::EpochBumped];
     group.attribute(&started, NOTICE_MS, |_, line, entry| line.id < entry.id);
 }

@@ -34,10 +34,7 @@ fn joins_without_leaves(group: &mut Group<'_>) {
     joins.retain(|added| added.number(Field::Generation) > Some(0) && alone(added));
     for run in joins.chunk_by(|one, next| next.at - one.at < TURN_MS) {
         let [first, .., last] = run else { continue };
-        if !group
-            .index
-            .has_within(&[Signal::Left, Signal::Empty], first.at..=last.at)
-        {
+        if !group.index.has_within(&[Signal::Left, Signal::Empty], first.at..=last.at) {
             let confidence = if run.len() > 3 { Medium } else { Low };
             let finding = Finding::new(
                 Cause::RebalanceLoop,
@@ -60,17 +57,10 @@ fn climbing_generations(group: &mut Group<'_>) {
     completed.dedup_by_key(|entry| generation(entry));
     for run in completed.chunk_by(|one, next| next.at - one.at < TURN_MS) {
         let [first, .., last] = run else { continue };
-        let climbed = generation(last)
-            .unwrap_or(0)
-            .saturating_sub(generation(first).unwrap_or(0));
+        let climbed = generation(last).unwrap_or(0).saturating_sub(generation(first).unwrap_or(0));
         let count = climbed.min(4 * u64_of(run.len()));
         // Leaves show a deployment, and a rising number of members a scale-out.
-        let leaves = u64_of(
-            group
-                .index
-                .within(&[Signal::Left], first.at..=last.at)
-                .count(),
-        );
+        let leaves = u64_of(group.index.within(&[Signal::Left], first.at..=last.at).count());
         let growth = last
             .number(Field::Count)
             .zip(first.number(Field::Count))
@@ -80,17 +70,9 @@ fn climbing_generations(group: &mut Group<'_>) {
             POSSIBLE_GENERATIONS.. => Low,
             _ => continue,
         };
-        let finding = Finding::new(
-            Cause::RebalanceLoop,
-            confidence,
-            keys::GENERATIONS_CLIMB,
-            run.to_vec(),
-        )
-        .rivalled_by(rivals::MANY_REBALANCES);
-        group.report(
-            finding
-                .with("count", climbed)
-                .lasting(span(run).unsigned_abs()),
-        );
+        let finding =
+            Finding::new(Cause::RebalanceLoop, confidence, keys::GENERATIONS_CLIMB, run.to_vec())
+                .rivalled_by(rivals::MANY_REBALANCES);
+        group.report(finding.with("count", climbed).lasting(span(run).unsigned_abs()));
     }
 }

@@ -20,11 +20,7 @@ const ARRIVAL_MS: i64 = MINUTE;
 
 pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
     // A broker's log gives the reason for each rebalance, and the other rules have judged those.
-    let signal = if group.index.has(&[Signal::Added]) {
-        Signal::Rebalance
-    } else {
-        Signal::Joined
-    };
+    let signal = if group.index.has(&[Signal::Added]) { Signal::Rebalance } else { Signal::Joined };
     let mut repeated = group.open(&[signal]);
     repeated.sort_by_key(|entry| entry.event.writer());
     // A log service merges the lines of processes that have the same client id.
@@ -54,12 +50,9 @@ pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
     }
     repeated.retain(|entry| {
         // Another consumer's log shows that it is new. Kafka Streams then rebalances several times.
-        let mut recent = during(&arrivals, &entry.window(ARRIVAL_MS, 0))
-            .iter()
-            .take(NEIGHBOURS_MAX);
-        !group
-            .index
-            .has_within(&[Signal::Added, Signal::Left], entry.window(CHANGE_MS, 0))
+        let mut recent =
+            during(&arrivals, &entry.window(ARRIVAL_MS, 0)).iter().take(NEIGHBOURS_MAX);
+        !group.index.has_within(&[Signal::Added, Signal::Left], entry.window(CHANGE_MS, 0))
             && recent.all(|arrival| {
                 arrival.is_about_consumer_of(entry) && !merged.contains(&arrival.writer())
             })

@@ -18,11 +18,8 @@ const VALIDATION_MS: i64 = 6 * MINUTE;
 const REFRESH_MS: i64 = 6 * MINUTE;
 
 /// What the deletion and the creation cause besides.
-const CONSEQUENCES: &[Signal] = &[
-    Signal::TopicUnknown,
-    Signal::MetadataChanged,
-    Signal::PartitionsChanged,
-];
+const CONSEQUENCES: &[Signal] =
+    &[Signal::TopicUnknown, Signal::MetadataChanged, Signal::PartitionsChanged];
 
 pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
     if !group.index.has(&[Signal::TopicIdChanged]) {
@@ -46,9 +43,7 @@ pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
 
 /// The first sign of it, and the line with the new id.
 fn recreation<'a>(group: &Group<'a>, topic: &str, lost: &Entry<'a>) -> Option<[Entry<'a>; 2]> {
-    let mut ids = group
-        .index
-        .within(&[Signal::TopicIdChanged], lost.window(VALIDATION_MS, 0));
+    let mut ids = group.index.within(&[Signal::TopicIdChanged], lost.window(VALIDATION_MS, 0));
     ids.find_map(|new_id| {
         let is_before = |line: &Entry<'_>, later: &Entry<'_>| {
             line.id < later.id && line.is_about_consumer_of(lost) && line.names_topic(topic)
@@ -60,13 +55,9 @@ fn recreation<'a>(group: &Group<'a>, topic: &str, lost: &Entry<'a>) -> Option<[E
             return Some([new_id, new_id]);
         }
         // A consumer also logs a first id at each start, and a topic is also unknown while a partition is reassigned.
-        let mut unknown = group
-            .index
-            .within(&[Signal::TopicUnknown], new_id.window(REFRESH_MS, 0));
+        let mut unknown = group.index.within(&[Signal::TopicUnknown], new_id.window(REFRESH_MS, 0));
         let deleted = unknown.find(|line| is_before(line, &new_id))?;
-        let mut earlier = group
-            .index
-            .within(&[Signal::TopicIdChanged], i64::MIN..=deleted.at);
+        let mut earlier = group.index.within(&[Signal::TopicIdChanged], i64::MIN..=deleted.at);
         let is_old_id = earlier.any(|line| {
             line.id < deleted.id && line.get(Field::TopicId) == new_id.get(Field::TopicId)
         });

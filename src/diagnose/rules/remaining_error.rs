@@ -21,21 +21,13 @@ const EVICTION: &[Signal] = &[
 pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
     let mut evictions = group.attribute(EVICTION, STALL_MS, removes_member);
     evictions.retain(|entry| !is_part_of_close(entry, group));
-    if evictions
-        .iter()
-        .all(|entry| is_commit_during_join(entry, group))
-    {
+    if evictions.iter().all(|entry| is_commit_during_join(entry, group)) {
         group.remark(Harmless::Rebalance, &std::mem::take(&mut evictions));
     }
     let (refusals, evictions) = evictions.into_iter().partition(is_refused_to_member);
     remark(group, Unexplained::Eviction, evictions);
     remark(group, Unexplained::Error, refusals);
-    let signals = [
-        Signal::OtherError,
-        Signal::Warning,
-        Signal::Stated,
-        Signal::RecordFailed,
-    ];
+    let signals = [Signal::OtherError, Signal::Warning, Signal::Stated, Signal::RecordFailed];
     let errors = group.attribute(&signals, STALL_MS, removes_member);
     remark(group, Unexplained::Error, errors);
     let ends = group.attribute(&[Signal::GaveUp], STALL_MS, removes_member);
@@ -44,9 +36,8 @@ pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
 
 /// That a consumer has ended for good matters more than the error in its last line.
 fn remark<'a>(group: &mut Group<'a>, kind: Unexplained, entries: Vec<Entry<'a>>) {
-    let (ends, others): (Vec<_>, Vec<_>) = entries
-        .into_iter()
-        .partition(|entry| group.has_ended_at(entry));
+    let (ends, others): (Vec<_>, Vec<_>) =
+        entries.into_iter().partition(|entry| group.has_ended_at(entry));
     group.remark(Unexplained::Ended, &ends);
     group.remark(kind, &others);
 }
@@ -58,9 +49,7 @@ fn is_refused_to_member(entry: &Entry<'_>) -> bool {
 
 /// A cooperative consumer processes records while it rejoins, and cannot commit them until it has.
 fn is_commit_during_join(entry: &Entry<'_>, group: &Group<'_>) -> bool {
-    let mut joins = group
-        .index
-        .within(&[Signal::Joining], entry.window(JOIN_MS, 0));
+    let mut joins = group.index.within(&[Signal::Joining], entry.window(JOIN_MS, 0));
     let end = group.index.next_of_consumer(WORKING, entry);
     entry.kind() == Some(Kind::NotSent)
         && joins.any(|join| join.id < entry.id && join.is_about_consumer_of(entry))
@@ -69,10 +58,8 @@ fn is_commit_during_join(entry: &Entry<'_>, group: &Group<'_>) -> bool {
 
 /// A KIP-848 consumer that unsubscribes and then closes reports its former partitions as lost.
 fn is_part_of_close(entry: &Entry<'_>, group: &Group<'_>) -> bool {
-    let mut leaves = group.index.within(
-        &[Signal::Left, Signal::Stopping],
-        entry.window(CLOSING_MS, 0),
-    );
+    let mut leaves =
+        group.index.within(&[Signal::Left, Signal::Stopping], entry.window(CLOSING_MS, 0));
     entry.signal() == Signal::PartitionsLost
         && leaves.any(|left| {
             left.pattern.is_consumer_protocol

@@ -27,15 +27,11 @@ pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
     };
     for run in Vec::from_iter(refusals.chunk_by(is_still_refused)) {
         let occasions = run.chunk_by(|one, next| next.at - one.at <= PAUSE_MS);
-        let recovery = run
-            .last()
-            .and_then(|last| group.index.next_of_consumer(RECOVERY, last));
+        let recovery = run.last().and_then(|last| group.index.next_of_consumer(RECOVERY, last));
         if occasions.count() >= OCCASIONS_MIN && recovery.is_none() {
             let finding = Finding::of_case(&Case::STILL_REFUSED, Medium, run.to_vec());
             group.report(
-                finding
-                    .detailed(Detail::SameBrokerRefuses)
-                    .lasting(span(run).unsigned_abs()),
+                finding.detailed(Detail::SameBrokerRefuses).lasting(span(run).unsigned_abs()),
             );
         }
     }

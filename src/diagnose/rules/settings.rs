@@ -26,12 +26,8 @@ const MAX_SESSION_MS: u32 = 1_800_000;
 
 pub(super) fn apply<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
     let has_joined = group.index.has(WORKING);
-    let joined_in: BTreeSet<_> = group
-        .index
-        .of(Signal::Joined)
-        .iter()
-        .map(|entry| entry.file)
-        .collect();
+    let joined_in: BTreeSet<_> =
+        group.index.of(Signal::Joined).iter().map(|entry| entry.file).collect();
     let is_rejected = group.index.has(&[Signal::InvalidSessionTimeout]);
     let mut findings = Vec::new();
     for &consumer in &group.settings {
@@ -67,10 +63,7 @@ pub(super) fn apply<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
         findings.push(others().find_map(|other| same_instance(one, other)));
         findings.push(others().find_map(|other| disjoint_assignors(one, other)));
     }
-    findings
-        .into_iter()
-        .flatten()
-        .for_each(|finding| group.report(finding));
+    findings.into_iter().flatten().for_each(|finding| group.report(finding));
 }
 
 /// One finding for the values that Java refuses in any file. Its summary is about the first.
@@ -85,17 +78,10 @@ pub(crate) fn refused_values<'a>(values: &[(u32, RefusedValue)]) -> Option<Findi
     };
     let finding =
         Finding::of_case(&Case::REFUSED_VALUE, High, Vec::new()).detailed(Detail::RefusedValue);
-    let summary = finding
-        .summary
-        .clone()
-        .with("key", first.key)
-        .with("allowed", allowed);
+    let summary = finding.summary.clone().with("key", first.key).with("allowed", allowed);
     Some(Finding {
         summary: summary.with("expected", <&str>::from(first.expected)),
-        quotes: values
-            .iter()
-            .map(|&(file, value)| Quote::Refused(file, value))
-            .collect(),
+        quotes: values.iter().map(|&(file, value)| Quote::Refused(file, value)).collect(),
         ..finding
     })
 }
@@ -107,41 +93,23 @@ fn quoting<'a>(
     summary: Key,
     sources: &[(&'a Settings, Setting)],
 ) -> Finding<'a> {
-    let set = sources
-        .iter()
-        .filter(|(settings, key)| settings.get(*key).is_some());
+    let set = sources.iter().filter(|(settings, key)| settings.get(*key).is_some());
     // The environment may replace a placeholder's fallback.
-    let is_assumed = set
-        .clone()
-        .any(|(settings, key)| settings.unresolved.contains_key(key));
-    let confidence = if is_assumed && confidence == High {
-        Medium
-    } else {
-        confidence
-    };
+    let is_assumed = set.clone().any(|(settings, key)| settings.unresolved.contains_key(key));
+    let confidence = if is_assumed && confidence == High { Medium } else { confidence };
     Finding {
-        quotes: set
-            .map(|&(settings, key)| Quote::Setting(settings, key))
-            .collect(),
+        quotes: set.map(|&(settings, key)| Quote::Setting(settings, key)).collect(),
         ..Finding::new(cause, confidence, summary, Vec::new())
     }
 }
 
 /// The default if the key is absent, and `None` if its value is no number or is not resolved.
 fn effective(settings: &Settings, key: Setting, default: u32) -> Option<u32> {
-    if settings.lines.contains_key(&key) {
-        settings.number(key)
-    } else {
-        Some(default)
-    }
+    if settings.lines.contains_key(&key) { settings.number(key) } else { Some(default) }
 }
 
 fn session_timeout(consumer: &Settings) -> Option<u32> {
-    let default = if consumer.is_worker {
-        WORKER_SESSION_MS
-    } else {
-        SESSION_MS
-    };
+    let default = if consumer.is_worker { WORKER_SESSION_MS } else { SESSION_MS };
     effective(consumer, SessionTimeout, default)
 }
 
@@ -156,46 +124,26 @@ fn heartbeat(consumer: &Settings) -> Option<Finding<'_>> {
     };
     let sources = [(consumer, HeartbeatInterval), (consumer, SessionTimeout)];
     let finding = quoting(Cause::ConflictingSettings, confidence, summary, &sources);
-    Some(
-        finding
-            .with("heartbeat", heartbeat)
-            .with("session", session),
-    )
+    Some(finding.with("heartbeat", heartbeat).with("session", session))
 }
 
 /// Only librdkafka refuses this, and only the Java client logs dumps.
 fn poll_interval(consumer: &Settings) -> Option<Finding<'_>> {
-    let (poll, session) = (
-        consumer.number(MaxPollInterval)?,
-        consumer.number(SessionTimeout)?,
-    );
+    let (poll, session) = (consumer.number(MaxPollInterval)?, consumer.number(SessionTimeout)?);
     let sources = [(consumer, MaxPollInterval), (consumer, SessionTimeout)];
-    let finding = quoting(
-        Cause::ConflictingSettings,
-        Low,
-        keys::POLL_BELOW_SESSION,
-        &sources,
-    );
+    let finding = quoting(Cause::ConflictingSettings, Low, keys::POLL_BELOW_SESSION, &sources);
     (poll < session && !consumer.is_dump).then(|| {
-        finding
-            .detailed(Detail::PollBelowSession)
-            .with("poll", poll)
-            .with("session", session)
+        finding.detailed(Detail::PollBelowSession).with("poll", poll).with("session", session)
     })
 }
 
 fn session_range<'a>(consumer: &'a Settings, cluster: &Cluster<'a>) -> Option<Finding<'a>> {
     let session = session_timeout(consumer).filter(|_| !cluster.is_kaas)?;
     let limit = |key, default| {
-        cluster
-            .settings
-            .get(&key)
-            .map_or(Some(default), |broker| broker.number(key))
+        cluster.settings.get(&key).map_or(Some(default), |broker| broker.number(key))
     };
-    let (min, max) = (
-        limit(MinSessionTimeout, MIN_SESSION_MS)?,
-        limit(MaxSessionTimeout, MAX_SESSION_MS)?,
-    );
+    let (min, max) =
+        (limit(MinSessionTimeout, MIN_SESSION_MS)?, limit(MaxSessionTimeout, MAX_SESSION_MS)?);
     let key = match session {
         _ if session < min => MinSessionTimeout,
         _ if session > max => MaxSessionTimeout,
@@ -211,71 +159,38 @@ fn session_range<'a>(consumer: &'a Settings, cluster: &Cluster<'a>) -> Option<Fi
         summary,
         &[(consumer, SessionTimeout), (broker, key)],
     );
-    Some(
-        finding
-            .with("session", session)
-            .with("min", min)
-            .with("max", max),
-    )
+    Some(finding.with("session", session).with("min", min).with("max", max))
 }
 
 fn classic_settings(consumer: &Settings) -> Option<Finding<'_>> {
     let sources =
         [Protocol, SessionTimeout, HeartbeatInterval, Assignors].map(|key| (consumer, key));
-    let finding = quoting(
-        Cause::ConflictingSettings,
-        High,
-        keys::CLASSIC_SETTINGS,
-        &sources,
-    );
+    let finding = quoting(Cause::ConflictingSettings, High, keys::CLASSIC_SETTINGS, &sources);
     (finding.quotes.len() > 1 && !consumer.is_dump)
         .then(|| finding.detailed(Detail::ClassicSettings))
 }
 
 fn broker_protocols<'a>(consumer: &'a Settings, cluster: &Cluster<'a>) -> Option<Finding<'a>> {
-    let broker = cluster
-        .settings
-        .get(&BrokerProtocols)
-        .copied()
-        .unwrap_or(consumer);
-    let is_disabled = broker
-        .get(BrokerProtocols)
-        .is_some_and(|list| !list.to_lowercase().contains("consumer"));
+    let broker = cluster.settings.get(&BrokerProtocols).copied().unwrap_or(consumer);
+    let is_disabled =
+        broker.get(BrokerProtocols).is_some_and(|list| !list.to_lowercase().contains("consumer"));
     let sources = [(consumer, Protocol), (broker, BrokerProtocols)];
-    let finding = quoting(
-        Cause::ProtocolMismatch,
-        High,
-        keys::UNSUPPORTED_PROTOCOL,
-        &sources,
-    );
+    let finding = quoting(Cause::ProtocolMismatch, High, keys::UNSUPPORTED_PROTOCOL, &sources);
     (is_disabled || cluster.is_kaas).then(|| finding.detailed(Detail::UnsupportedProtocol))
 }
 
 fn same_instance<'a>(one: &'a Settings, other: &'a Settings) -> Option<Finding<'a>> {
     let sources = [(one, Instance), (other, Instance)];
-    (one.get(Instance)? == other.get(Instance)?).then(|| {
-        quoting(
-            Cause::DuplicateInstanceId,
-            Medium,
-            keys::SAME_INSTANCE,
-            &sources,
-        )
-    })
+    (one.get(Instance)? == other.get(Instance)?)
+        .then(|| quoting(Cause::DuplicateInstanceId, Medium, keys::SAME_INSTANCE, &sources))
 }
 
 /// The value is not held, so the evidence has only the key.
 fn ignored(consumer: &Settings) -> Option<Finding<'_>> {
     let quotes = Vec::from_iter(consumer.ignored().map(|key| Quote::Setting(consumer, *key)));
-    let finding = Finding::new(
-        Cause::ConflictingSettings,
-        Medium,
-        keys::SETTING_IGNORED,
-        Vec::new(),
-    );
-    (!quotes.is_empty()).then(|| Finding {
-        quotes,
-        ..finding.detailed(Detail::IgnoredSetting)
-    })
+    let finding =
+        Finding::new(Cause::ConflictingSettings, Medium, keys::SETTING_IGNORED, Vec::new());
+    (!quotes.is_empty()).then(|| Finding { quotes, ..finding.detailed(Detail::IgnoredSetting) })
 }
 
 fn replicated_instance(consumer: &Settings) -> Option<Finding<'_>> {

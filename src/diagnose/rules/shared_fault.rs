@@ -17,9 +17,7 @@ pub(super) fn apply(group: &mut Group<'_>, cluster: &Cluster<'_>) {
         failures.retain(|line| line.client == Some(ClientLibrary::ConnectTask));
     }
     let summary = explain(&mut failures, group);
-    let mut unreadable = failures
-        .iter()
-        .filter(|line| line.signal() == Signal::Undeserializable);
+    let mut unreadable = failures.iter().filter(|line| line.signal() == Signal::Undeserializable);
     let (case, confidence) = match failures.iter().filter_map(|line| line.fault).min() {
         Some(Fault::Login) => (&Case::REFUSED_LOGIN, High),
         Some(Fault::Outage) if unreadable.clone().next().is_some() => {

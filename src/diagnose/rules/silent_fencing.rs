@@ -12,15 +12,8 @@ use crate::keys;
 use crate::timeline::Entry;
 
 /// How the client ids begin that libraries choose themselves.
-const DEFAULT_CLIENT_IDS: [&str; 7] = [
-    "aiokafka",
-    "consumer-",
-    "kafka",
-    "kgo",
-    "rdkafka",
-    "sarama",
-    "connect",
-];
+const DEFAULT_CLIENT_IDS: [&str; 7] =
+    ["aiokafka", "consumer-", "kafka", "kgo", "rdkafka", "sarama", "connect"];
 
 pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
     let is_instance = |joined: &Entry<'_>| {

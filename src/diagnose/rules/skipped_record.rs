@@ -48,18 +48,12 @@ pub(super) fn apply<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
     unretried.sort_by_key(|line| line.id);
     let passed = passed_partitions(&unretried);
     let has_passed = |line: &Entry<'a>| {
-        line.record()
-            .is_some_and(|(topic, partition, _)| passed.contains(&(topic, partition)))
+        line.record().is_some_and(|(topic, partition, _)| passed.contains(&(topic, partition)))
     };
     let is_last = |line: &Entry<'_>| unretried.last().is_some_and(|last| last.id == line.id);
     let mut is_certain = !skips.is_empty();
-    for line in unretried
-        .iter()
-        .filter(|line| is_report(line) || has_passed(line))
-    {
-        let mut ends = group
-            .index
-            .within(&[Signal::GaveUp], line.window(0, END_MS));
+    for line in unretried.iter().filter(|line| is_report(line) || has_passed(line)) {
+        let mut ends = group.index.within(&[Signal::GaveUp], line.window(0, END_MS));
         if !ends.any(|end| end.file == line.file) {
             // An excerpt may stop just before the end of the task.
             is_certain |=
@@ -79,28 +73,15 @@ pub(super) fn apply<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
     attempts.dedup_by_key(|line| line.id);
     let is_unsaved =
         |line: &Entry<'_>| matches!(line.kind(), Some(Kind::DeadLetter | Kind::LostLetter));
-    let (confidence, summary) = (
-        if is_certain { High } else { Medium },
-        summary(&skips, &records),
-    );
+    let (confidence, summary) = (if is_certain { High } else { Medium }, summary(&skips, &records));
     let mut finding = match skips.iter().any(is_unsaved) {
         true => Finding::of_case(&Case::DEAD_LETTER_LOST, confidence, skips),
-        false => Finding::new(
-            Cause::RecordSkipped,
-            confidence,
-            keys::RECORDS_SKIPPED,
-            skips,
-        ),
+        false => Finding::new(Cause::RecordSkipped, confidence, keys::RECORDS_SKIPPED, skips),
     };
     // The fault may be that of the dead-letter topic, which says nothing about other records.
     let fault = explain(&mut finding.evidence, group).filter(|_| finding.case.is_none());
     finding.summary = fault.into_iter().fold(then(summary, finding.summary), then);
-    attempts.retain(|line| {
-        finding
-            .evidence
-            .binary_search_by_key(&line.id, |own| own.id)
-            .is_err()
-    });
+    attempts.retain(|line| finding.evidence.binary_search_by_key(&line.id, |own| own.id).is_err());
     finding.consequences = attempts;
     group.report(finding);
 }

@@ -25,22 +25,12 @@ pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
     let Some(start) = start.filter(|start| group.index.previous(WORKING, start).is_none()) else {
         return;
     };
-    let set = group
-        .settings
-        .iter()
-        .find_map(|settings| settings.number(Setting::SessionTimeout));
-    let session = set.map_or(
-        joined.client.unwrap_or_default().client().session_ms,
-        u64::from,
-    );
+    let set = group.settings.iter().find_map(|settings| settings.number(Setting::SessionTimeout));
+    let session = set.map_or(joined.client.unwrap_or_default().client().session_ms, u64::from);
     // The restart itself has used up a part of the session.
     let waited = joined.at.abs_diff(start.at);
     if (session * 2 / 3..=session + COMPLETION_MS).contains(&waited) && waited > NORMAL_MS {
-        let confidence = if set.is_some() && waited + CLOSE_MS >= session {
-            Medium
-        } else {
-            Low
-        };
+        let confidence = if set.is_some() && waited + CLOSE_MS >= session { Medium } else { Low };
         let finding = Finding::new(
             Cause::UncleanShutdown,
             confidence,

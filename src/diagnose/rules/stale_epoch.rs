@@ -33,11 +33,7 @@ pub(super) fn apply<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
                 keys::COMMITS_KEEP_FAILING,
                 episode,
             );
-            group.report(
-                finding
-                    .detailed(Detail::StaleEpoch)
-                    .lasting(ms.unsigned_abs()),
-            );
+            group.report(finding.detailed(Detail::StaleEpoch).lasting(ms.unsigned_abs()));
         } else if has_recovered(&episode, group, cluster) || has_new_epoch() {
             group.remark(Harmless::Rebalance, &episode);
         } else {

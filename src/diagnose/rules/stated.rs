@@ -106,9 +106,7 @@ fn is_of_other_protocol(entry: &Entry<'_>) -> bool {
 
 /// Whether the member that held the instance id turned out to be dead.
 fn owner_expired(group: &Group<'_>, refusal: &Entry<'_>) -> bool {
-    let mut expired = group
-        .index
-        .within(&[Signal::SessionExpired], refusal.window(0, EXPIRY_MS));
+    let mut expired = group.index.within(&[Signal::SessionExpired], refusal.window(0, EXPIRY_MS));
     expired.any(|entry| entry.member == refusal.get(Field::Member))
 }
 
@@ -129,10 +127,8 @@ fn may_have_expired(group: &Group<'_>, failure: &Entry<'_>) -> bool {
 
 /// Whether a refused consumer has joined or committed before.
 fn has_worked(group: &Group<'_>, refusal: &Entry<'_>) -> bool {
-    let earlier = group.index.previous(
-        &[Signal::Joined, Signal::Stable, Signal::OffsetFound],
-        refusal,
-    );
+    let earlier =
+        group.index.previous(&[Signal::Joined, Signal::Stable, Signal::OffsetFound], refusal);
     earlier.is_some_and(|line| line.may_share_consumer(refusal))
         || refusal.says(&["ffset commit", "commit of offsets", "OffsetCommit"])
 }

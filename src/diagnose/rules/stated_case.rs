@@ -26,30 +26,17 @@ pub(super) fn apply(group: &mut Group<'_>, cluster: &Cluster<'_>) {
         lasting.all(|one| line.kind() != Some(one.kind)) && removes_member(finding, earlier, line)
     });
     for statement in STATEMENTS {
-        let of_kind = |kind| {
-            Vec::from_iter(
-                lines
-                    .iter()
-                    .copied()
-                    .filter(|line| line.kind() == Some(kind)),
-            )
-        };
+        let of_kind =
+            |kind| Vec::from_iter(lines.iter().copied().filter(|line| line.kind() == Some(kind)));
         let mut evidence = of_kind(statement.kind);
         evidence.retain(|line| {
             let has = |kind| has_frame(line, kind, group);
             !statement.unless.is_some_and(has) && statement.only_with.is_none_or(has)
         });
-        evidence.retain(|line| {
-            group
-                .index
-                .next_of_consumer(statement.handled_by, line)
-                .is_none()
-        });
+        evidence.retain(|line| group.index.next_of_consumer(statement.handled_by, line).is_none());
         evidence.retain(|line| group.index.previous(statement.ruled_out_by, line).is_none());
         let count: u64 = evidence.iter().map(|line| line.count).sum();
-        let passed = statement
-            .passed
-            .filter(|(_, ending)| has_passed(&evidence, *ending, cluster));
+        let passed = statement.passed.filter(|(_, ending)| has_passed(&evidence, *ending, cluster));
         let case = passed.map_or(statement.case, |(case, _)| case);
         let confidence = match evidence.iter().all(|line| line.is_mention()) {
             true => Confidence::Low,
@@ -84,17 +71,15 @@ fn has_passed(lines: &[Entry<'_>], ending: Ending, cluster: &Cluster<'_>) -> boo
     };
     match ending {
         // Brokers that take the Lease together in one election lose it too.
-        Ending::NotRepeated => lines
-            .chunk_by(|one, next| next.at - one.at <= REPETITION_MS)
-            .all(|run| {
+        Ending::NotRepeated => {
+            lines.chunk_by(|one, next| next.at - one.at <= REPETITION_MS).all(|run| {
                 run.len() == 1 || span(run) <= FAILOVER_MS && is_followed(Kind::Published, 0)
-            }),
+            })
+        }
         Ending::FollowedBy(kind) => is_followed(kind, 0),
         Ending::NextController => {
             is_followed(Kind::Elected, ELECTION_MS)
-                || lines
-                    .last()
-                    .is_some_and(|last| has_abdicated(last, cluster))
+                || lines.last().is_some_and(|last| has_abdicated(last, cluster))
         }
     }
 }
@@ -104,8 +89,6 @@ pub(super) fn has_abdicated(last: &Entry<'_>, cluster: &Cluster<'_>) -> bool {
     let of = |signal| cluster.index.of(signal).iter();
     let lost = of(Signal::Stated)
         .filter(|line| matches!(line.kind(), Some(Kind::LostLease | Kind::DeletedLease)));
-    let mut ends = lost
-        .chain(of(Signal::BrokerStopping))
-        .chain(of(Signal::BrokerStarted));
+    let mut ends = lost.chain(of(Signal::BrokerStopping)).chain(of(Signal::BrokerStarted));
     ends.any(|line| line.id > last.id && line.process_key() == last.process_key())
 }

@@ -16,16 +16,15 @@ pub(super) fn apply(group: &mut Group<'_>, cluster: &Cluster<'_>) {
     // A static member and Kafka Streams stop without leaving. Programs also close consumers that never joined.
     let joins = WORKING.iter().flat_map(|signal| group.index.of(*signal));
     let joins = joins.filter(|join| !join.is_from_broker());
-    let members: BTreeSet<_> = joins
-        .map(|join| (join.process_key(), join.get(Field::Client)))
-        .collect();
+    let members: BTreeSet<_> =
+        joins.map(|join| (join.process_key(), join.get(Field::Client))).collect();
     let processes: BTreeSet<_> = members.iter().map(|(process, _)| *process).collect();
     let has_been_member = |entry: &Entry<'_>| match entry.get(Field::Client) {
         _ if entry.signal() == Signal::Left => true,
         None => processes.contains(&entry.process_key()),
-        client => [client, None]
-            .iter()
-            .any(|client| members.contains(&(entry.process_key(), *client))),
+        client => {
+            [client, None].iter().any(|client| members.contains(&(entry.process_key(), *client)))
+        }
     };
     let mut leaves = group.open(&[Signal::Left, Signal::LeftWithoutReason, Signal::Stopping]);
     leaves.retain(|entry| {

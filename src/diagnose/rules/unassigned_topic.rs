@@ -15,9 +15,7 @@ pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
     };
     let is_assigned = |topic: &&str| {
         let later = group.entries.iter().filter(|line| line.id > last.id);
-        later
-            .filter_map(|line| line.partitions())
-            .any(|list| list.by_topic.contains_key(topic))
+        later.filter_map(|line| line.partitions()).any(|list| list.by_topic.contains_key(topic))
     };
     let mut topics = last.event.get(Field::Topic).unwrap_or_default().split(", ");
     let Some(topic) = topics.find(|topic| !is_assigned(topic)) else {

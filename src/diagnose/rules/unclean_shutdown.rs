@@ -19,34 +19,20 @@ const WAIT_MS: Range<i64> = SECOND..MINUTE;
 const COMPLETION_MS: i64 = SECOND;
 
 pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
-    let expiries = group.attribute(
-        &[Signal::SessionExpired],
-        STALL_MS,
-        |finding, line, expired| {
+    let expiries =
+        group.attribute(&[Signal::SessionExpired], STALL_MS, |finding, line, expired| {
             finding.affects_whole_group() && removes_member(finding, line, expired)
-        },
-    );
+        });
     for expired in expiries {
-        let Some(added) = group
-            .index
-            .previous(&[Signal::Added, Signal::Stable], &expired)
-        else {
+        let Some(added) = group.index.previous(&[Signal::Added, Signal::Stable], &expired) else {
             continue;
         };
         let stem = |entry: &Entry<'_>| {
-            Some(
-                entry
-                    .client()?
-                    .trim_end_matches(|digit: char| digit.is_ascii_digit())
-                    .to_owned(),
-            )
+            Some(entry.client()?.trim_end_matches(|digit: char| digit.is_ascii_digit()).to_owned())
         };
         let is_successor = added.signal() == Signal::Added
             && added.member != expired.member
-            && added
-                .client()
-                .zip(expired.client())
-                .is_none_or(|_| stem(&added) == stem(&expired));
+            && added.client().zip(expired.client()).is_none_or(|_| stem(&added) == stem(&expired));
         let stable = group
             .index
             .next(&[Signal::Stable], &expired)

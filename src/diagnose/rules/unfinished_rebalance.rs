@@ -19,12 +19,8 @@ const STEP_MS: i64 = SECOND;
 /// This many lines without times are no excerpt of one rebalance.
 const EXCERPT_LINES_MAX: usize = 10;
 
-const REBALANCING: &[Signal] = &[
-    Signal::Joining,
-    Signal::Rebalance,
-    Signal::RebalanceInProgress,
-    Signal::Added,
-];
+const REBALANCING: &[Signal] =
+    &[Signal::Joining, Signal::Rebalance, Signal::RebalanceInProgress, Signal::Added];
 const SETTLED: &[Signal] = &[Signal::Joined, Signal::Stable, Signal::Left, Signal::Empty];
 
 pub(super) fn apply(group: &mut Group<'_>, cluster: &Cluster<'_>) {
@@ -44,19 +40,14 @@ pub(super) fn apply(group: &mut Group<'_>, cluster: &Cluster<'_>) {
     group.open_wait_ms = unfinished.iter().filter_map(open).max().unwrap_or(0);
     // People post the alarming lines of a normal rebalance, and stop there.
     let is_excerpt = unfinished.first().is_some_and(|first| {
-        let alarming = [
-            Signal::MemberIdRequired,
-            Signal::RebalanceInProgress,
-            Signal::NotCoordinator,
-        ];
+        let alarming =
+            [Signal::MemberIdRequired, Signal::RebalanceInProgress, Signal::NotCoordinator];
         let is_first_join = first.is_from_broker() && first.number(Field::Generation) == Some(0);
         group.longest_wait_ms == 0
             && cluster.end - first.at < EXCERPT_MS
             && cluster.time_after(first) <= REBALANCE_MS
             && (is_first_join
-                || group
-                    .index
-                    .has_within(&alarming, first.window(STEP_MS, EXCERPT_MS)))
+                || group.index.has_within(&alarming, first.window(STEP_MS, EXCERPT_MS)))
     });
     if is_excerpt && (span(&unfinished) > 0 || unfinished.len() < EXCERPT_LINES_MAX) {
         group.remark(Harmless::InProgress, &unfinished);
@@ -75,9 +66,7 @@ pub(super) fn apply(group: &mut Group<'_>, cluster: &Cluster<'_>) {
 
 /// Only then can the group have a rebalance to wait for.
 fn has_reached_coordinator(group: &Group<'_>) -> bool {
-    let mut lines = REBALANCING
-        .iter()
-        .flat_map(|signal| group.index.of(*signal));
+    let mut lines = REBALANCING.iter().flat_map(|signal| group.index.of(*signal));
     lines.any(|line| line.kind() != Some(Kind::Subscribed))
         || group.index.has(&[
             Signal::CoordinatorFound,
@@ -144,8 +133,6 @@ fn is_unfinished(entry: &Entry<'_>, group: &Group<'_>, cluster: &Cluster<'_>) ->
         None if entry.is_from_broker() => {
             !group.index.has(SETTLED) || cluster.end - entry.at > REBALANCE_MS
         }
-        None => !group
-            .index
-            .has_within(&[Signal::Left], entry.window(STEP_MS, 0)),
+        None => !group.index.has_within(&[Signal::Left], entry.window(STEP_MS, 0)),
     }
 }

@@ -23,28 +23,19 @@ pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
 
 fn new_member_id(group: &mut Group<'_>) {
     for ended in group.open(&[Signal::SessionEnded]) {
-        let next = group
-            .index
-            .next_of_consumer(&[Signal::SessionEnded, Signal::Started], &ended);
+        let next = group.index.next_of_consumer(&[Signal::SessionEnded, Signal::Started], &ended);
         let is_renamed = |next: &Entry<'_>| {
             next.signal() == Signal::SessionEnded
                 && next.writer() == ended.writer()
                 && next.member != ended.member
                 && next.number(Field::Generation) > ended.number(Field::Generation)
         };
-        let has_moved = group
-            .findings
-            .iter()
-            .any(|finding| finding.before(&ended, FAULT_MS).next().is_some());
+        let has_moved =
+            group.findings.iter().any(|finding| finding.before(&ended, FAULT_MS).next().is_some());
         if let Some(next) = next.filter(|next| is_renamed(next) && !has_moved) {
             group.report(
-                Finding::new(
-                    Cause::SessionTimeout,
-                    Low,
-                    keys::NEW_MEMBER_ID,
-                    vec![ended, next],
-                )
-                .rivalled_by(rivals::EVICTION),
+                Finding::new(Cause::SessionTimeout, Low, keys::NEW_MEMBER_ID, vec![ended, next])
+                    .rivalled_by(rivals::EVICTION),
             );
         }
     }
@@ -52,20 +43,13 @@ fn new_member_id(group: &mut Group<'_>) {
 
 fn leave_without_restart(group: &mut Group<'_>) {
     for left in group.open(&[Signal::LeftWithoutReason]) {
-        let next = group
-            .index
-            .next_of_consumer(&[Signal::Joining, Signal::Started], &left);
+        let next = group.index.next_of_consumer(&[Signal::Joining, Signal::Started], &left);
         let is_aiokafka =
             left.program == Program::Python && left.client != Some(ClientLibrary::KafkaPython);
         if let Some(next) = next.filter(|next| is_aiokafka && next.signal() == Signal::Joining) {
             group.report(
-                Finding::new(
-                    Cause::PollTimeout,
-                    Low,
-                    keys::LEFT_AND_RETURNED,
-                    vec![left, next],
-                )
-                .rivalled_by(&[Cause::MemberChurn]),
+                Finding::new(Cause::PollTimeout, Low, keys::LEFT_AND_RETURNED, vec![left, next])
+                    .rivalled_by(&[Cause::MemberChurn]),
             );
         }
     }

@@ -34,9 +34,7 @@ fn waits<'a>(lines: &[Entry<'a>]) -> Vec<Vec<Entry<'a>>> {
     for line in lines {
         let (kind, new) = (line.kind(), line.number(Field::Generation));
         let has_start = wait.first().is_some_and(is_state_change);
-        let is_near = wait
-            .last()
-            .is_some_and(|last| line.at - last.at < LONG_WAIT_MS);
+        let is_near = wait.last().is_some_and(|last| line.at - last.at < LONG_WAIT_MS);
         let continues = match kind {
             Some(Kind::Unserved) => !is_state_change(line) && (has_start || is_near),
             // The end can be among the lines that the memory limit dropped.

@@ -32,11 +32,7 @@ fn a_fatal_line_rules_out_healthy_and_is_shown_without_personal_data() {
         r#"{"message":"{}","level":"fatal"}"#,
     ] {
         let report = after_join(&layout.replace("{}", "cannot bill ann@example.test"));
-        assert_eq!(
-            outline(&report),
-            "Inconclusive; unexplained-error",
-            "{layout}"
-        );
+        assert_eq!(outline(&report), "Inconclusive; unexplained-error", "{layout}");
         let text = &report.unexplained[0].example.text;
         assert!(text.contains("cannot bill [hidden]"), "{text}");
     }
@@ -69,11 +65,7 @@ fn a_field_that_counts_errors_is_no_error() {
         "09:01:00 INFO com.acme.OrderListener - Validation failed for offset 7",
     ] {
         let report = after_join(line);
-        assert_eq!(
-            (report.status, report.files[0].other_errors),
-            (Status::Healthy, 0),
-            "{line}"
-        );
+        assert_eq!((report.status, report.files[0].other_errors), (Status::Healthy, 0), "{line}");
     }
 }
 
@@ -84,20 +76,13 @@ fn any_other_error_prevents_nothing_to_do_and_harmless() {
     let joined = format!("{context} Successfully joined group");
     let alarming = format!("{context} Found no committed offset for partition t-0");
     assert_eq!(answer(joined.clone()).urgency, Some(Urgency::Nothing));
-    assert_eq!(
-        answer(alarming.clone()).conclusion.key.id,
-        "headline-harmless"
-    );
+    assert_eq!(answer(alarming.clone()).conclusion.key.id, "headline-harmless");
     for error in [
         "09:01:00 ERROR com.acme.Db - Zqx",
         "09:01:00 WARN com.acme.Db - Zqx\njava.lang.IllegalStateException: Zqx",
         "09:01:00 query failed: Zqx",
     ] {
-        assert_eq!(
-            answer(format!("{joined}\n{error}")).urgency,
-            None,
-            "{error}"
-        );
+        assert_eq!(answer(format!("{joined}\n{error}")).urgency, None, "{error}");
         let headline = answer(format!("{alarming}\n{error}")).conclusion;
         assert_eq!(headline.key.id, "headline-too-little", "{error}");
     }
@@ -122,12 +107,7 @@ fn what_an_application_lists_or_quotes_at_info_gets_a_note_and_no_diagnosis() {
         let line = format!("09:01:00 INFO [ntainer#0-0-C-1] com.example.Shop : {message}");
         let report = after_join(&line);
         assert_eq!(outline(&report), "Inconclusive", "{message}");
-        assert!(
-            report
-                .notes
-                .iter()
-                .any(|note| note.key.id == "note-mention")
-        );
+        assert!(report.notes.iter().any(|note| note.key.id == "note-mention"));
         assert!(diagnose(&[line]).diagnoses.is_empty(), "{message}");
     }
 }
@@ -197,37 +177,22 @@ fn a_shared_report_has_the_logger_and_none_of_the_words_of_an_applications_line(
         "Got UNKNOWN_MEMBER_ID while billing Jane",
         "Billing Jane ended stream-thread [a-1]",
     ];
-    for (layout, message) in layouts
-        .iter()
-        .flat_map(|one| messages.map(|text| (one, text)))
-    {
+    for (layout, message) in layouts.iter().flat_map(|one| messages.map(|text| (one, text))) {
         let line = layout.replace("{}", message);
         let [markdown, json] = shared(&line);
-        assert!(
-            !markdown.contains("Jane") && !json.contains("Jane"),
-            "{line}"
-        );
-        assert_eq!(
-            json.contains("com.acme.Db [hidden]"),
-            line.contains("com.acme.Db"),
-            "{line}"
-        );
+        assert!(!markdown.contains("Jane") && !json.contains("Jane"), "{line}");
+        assert_eq!(json.contains("com.acme.Db [hidden]"), line.contains("com.acme.Db"), "{line}");
     }
 }
 
 #[test]
 fn neither_a_package_nor_a_context_makes_an_applications_line_kafkas() {
-    for start in [
-        "kafka.OrderListener -",
-        "[main] com.acme.Pay - [Consumer clientId=c, groupId=g]",
-    ] {
+    for start in ["kafka.OrderListener -", "[main] com.acme.Pay - [Consumer clientId=c, groupId=g]"]
+    {
         let line = format!(
             "09:01:00 ERROR {start} Jane failed: CommitFailedException: Commit cannot be completed"
         );
-        assert!(
-            shared(&line).iter().all(|text| !text.contains("Jane")),
-            "{line}"
-        );
+        assert!(shared(&line).iter().all(|text| !text.contains("Jane")), "{line}");
     }
 }
 
@@ -241,11 +206,6 @@ fn a_shared_report_quotes_the_lines_of_kafka() {
         r#"{"level":"ERROR","logger":"kafkajs","message":"[Runner] Zqx happened"}"#,
         "org.apache.kafka.common.KafkaException: Zqx happened",
     ] {
-        assert!(
-            shared(line)
-                .iter()
-                .all(|text| text.contains("Zqx happened")),
-            "{line}"
-        );
+        assert!(shared(line).iter().all(|text| text.contains("Zqx happened")), "{line}");
     }
 }

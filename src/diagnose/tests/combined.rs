@@ -31,9 +31,8 @@ impl Recorded {
     fn open(path: &Path) -> Self {
         let opened = orrery_input::open(&fs::read(path).unwrap(), "snapshot").unwrap();
         if opened.is_tables("snapshot") {
-            let (tables, extras) = Tables::read_copy(&opened.into_tables("snapshot").unwrap())
-                .ok()
-                .unwrap();
+            let (tables, extras) =
+                Tables::read_copy(&opened.into_tables("snapshot").unwrap()).ok().unwrap();
             return Self(Contents::Tables(tables.into()), extras);
         }
         let files = opened.into_files("snapshot", Locale::English).unwrap();
@@ -52,31 +51,22 @@ impl Recorded {
         let (extras, none) = (&self.1, &mut Ignore::default());
         match &self.0 {
             Contents::Volume(volume) => {
-                let options = report::Options {
-                    now: extras.time,
-                    ..report::Options::default()
-                };
+                let options = report::Options { now: extras.time, ..report::Options::default() };
                 LazyReport::of_copy(volume, extras, options, none)
                     .draft(volume, None)
                     .finish()
                     .answer
             }
             Contents::Tables(tables) => {
-                tables::Analysis::of_copy(tables, extras, none)
-                    .draft()
-                    .finish()
-                    .answer
+                tables::Analysis::of_copy(tables, extras, none).draft().finish().answer
             }
         }
     }
 
     /// `None` if the snapshot allows no plan.
     fn plan(&self) -> Option<Answer> {
-        let (restart, options, none) = (
-            r#"{"restart":"all"}"#,
-            PlanOptions::default(),
-            &mut Ignore::default(),
-        );
+        let (restart, options, none) =
+            (r#"{"restart":"all"}"#, PlanOptions::default(), &mut Ignore::default());
         let planned = match &self.0 {
             Contents::Volume(volume) => {
                 let changes = plan::parse_changes(restart, volume.accepted()?).ok()?;
@@ -101,42 +91,26 @@ fn refusal(path: &Path) -> Names {
         let Recorded(contents, extras) = Recorded::open(path);
         guard.add(contents, extras, now_ms).unwrap();
     }
-    guard
-        .outcome(&[], None)
-        .map(|outcome| names(&outcome.answer))
-        .unwrap_or_default()
+    guard.outcome(&[], None).map(|outcome| names(&outcome.answer)).unwrap_or_default()
 }
 
 fn names(answer: &Answer) -> Names {
-    answer
-        .harms
-        .iter()
-        .flat_map(|harm| harm.kinds.clone())
-        .collect()
+    answer.harms.iter().flat_map(|harm| harm.kinds.clone()).collect()
 }
 
 fn diagnosed(paths: &[&PathBuf]) -> Names {
     let mut inputs = Inputs::default();
     for path in paths {
-        inputs.add(
-            &path.file_name().unwrap().to_string_lossy(),
-            &fs::read(path).unwrap(),
-        );
+        inputs.add(&path.file_name().unwrap().to_string_lossy(), &fs::read(path).unwrap());
     }
     let investigation = inputs.investigate(Options::default());
-    let causes = investigation
-        .causes
-        .iter()
-        .map(|found| found.diagnosis.cause.id());
+    let causes = investigation.causes.iter().map(|found| found.diagnosis.cause.id());
     causes.chain(names(&investigation.answer())).collect()
 }
 
 fn files_in(directory: &Path, is_wanted: &impl Fn(&Path) -> bool) -> Vec<PathBuf> {
-    let entries = BTreeSet::from_iter(
-        fs::read_dir(directory)
-            .unwrap()
-            .map(|entry| entry.unwrap().path()),
-    );
+    let entries =
+        BTreeSet::from_iter(fs::read_dir(directory).unwrap().map(|entry| entry.unwrap().path()));
     let each = entries.into_iter().flat_map(|path| match path.is_dir() {
         true => files_in(&path, is_wanted),
         false => Vec::from_iter(is_wanted(&path).then_some(path)),
@@ -151,9 +125,7 @@ fn pairs() -> Vec<[PathBuf; 2]> {
     };
     let mut all = files_in(&tests().join("cases"), &is_after);
     all.push(tests().join("cases/judge/kaas/erased.tar.gz"));
-    all.into_iter()
-        .map(|after| [after.with_file_name("before.tar.gz"), after])
-        .collect()
+    all.into_iter().map(|after| [after.with_file_name("before.tar.gz"), after]).collect()
 }
 
 #[test]
@@ -178,21 +150,15 @@ fn every_problem_of_a_part_is_in_the_answer_to_all_parts_in_any_order() {
         let parts = &(&names(&new.analyze()) | &of_pair) | &of_log;
 
         let mut files = vec![before, after, log];
-        let order = Vec::from_iter(
-            (1..=3)
-                .rev()
-                .map(|left| files.remove(random.below(left) as usize)),
-        );
+        let order =
+            Vec::from_iter((1..=3).rev().map(|left| files.remove(random.below(left) as usize)));
         let whole = diagnosed(&order);
         assert_eq!(&parts - &whole, Names::new(), "{order:?}");
         assert_eq!(whole, diagnosed(&[before, after, log]), "{order:?}");
         compared.extend(of_pair);
         causes.extend(of_log);
     });
-    assert!(
-        compared.len() >= 5 && causes.len() >= 5,
-        "{compared:?} {causes:?}"
-    );
+    assert!(compared.len() >= 5 && causes.len() >= 5, "{compared:?} {causes:?}");
 }
 
 #[test]
@@ -212,17 +178,13 @@ fn all_commands_name_what_holds_a_restart() {
         let recorded = Recorded::open(&path);
         let problems = detectors::of_snapshot(recorded.snapshot(), &mut Ignore::default());
         let holds = Names::from_iter(
-            problems
-                .iter()
-                .filter(|one| one.holds_restart())
-                .map(|one| one.kind.name),
+            problems.iter().filter(|one| one.holds_restart()).map(|one| one.kind.name),
         );
         // An analysis says in its conclusion, and not as a harm, that a rollout is running.
         let listed = &holds - &Names::from([registry::ROLLOUT_UNFINISHED.name]);
-        for (command, found) in [
-            ("analyze", names(&recorded.analyze())),
-            ("diagnose", diagnosed(&[&path])),
-        ] {
+        for (command, found) in
+            [("analyze", names(&recorded.analyze())), ("diagnose", diagnosed(&[&path]))]
+        {
             assert_eq!(&listed - &found, Names::new(), "{command} {path:?}");
         }
         if let Some(answer) = recorded.plan() {
@@ -234,11 +196,7 @@ fn all_commands_name_what_holds_a_restart() {
                 "{first} {path:?}"
             );
         }
-        assert_eq!(
-            refusal(&path).is_empty(),
-            listed.is_empty(),
-            "guard {path:?}"
-        );
+        assert_eq!(refusal(&path).is_empty(), listed.is_empty(), "guard {path:?}");
         held.extend(holds);
     }
     assert!(held.len() >= 6, "{held:?}");
@@ -258,10 +216,8 @@ fn a_later_snapshot_ends_only_the_harms_that_it_shows_to_be_over() {
         let mut inputs = Inputs::default();
         for (index, (name, time, left_out)) in snapshots.iter().enumerate() {
             let bytes = fs::read(tests().join("cases").join(name)).unwrap();
-            let files = orrery_input::open(&bytes, "snapshot")
-                .unwrap()
-                .into_tables("snapshot")
-                .unwrap();
+            let files =
+                orrery_input::open(&bytes, "snapshot").unwrap().into_tables("snapshot").unwrap();
             for file in files {
                 let name = file.path.rsplit('/').next().unwrap();
                 if name != "kaas-orrery.json" && !left_out.contains(&name) {
@@ -274,22 +230,13 @@ fn a_later_snapshot_ends_only_the_harms_that_it_shows_to_be_over() {
         }
         names(&inputs.investigate(Options::default()).answer())
     };
-    let [first, second, third] = [
-        "2027-01-05T10:00:00Z",
-        "2027-01-05T10:00:10Z",
-        "2027-01-05T10:00:20Z",
-    ];
-    let (before, after) = (
-        "evidence/edited/pair-1/before.tar.gz",
-        "evidence/edited/pair-1/after.tar.gz",
-    );
+    let [first, second, third] =
+        ["2027-01-05T10:00:00Z", "2027-01-05T10:00:10Z", "2027-01-05T10:00:20Z"];
+    let (before, after) =
+        ("evidence/edited/pair-1/before.tar.gz", "evidence/edited/pair-1/after.tar.gz");
     assert!(
-        diagnosed(&[
-            (before, first, &[]),
-            (after, second, &[]),
-            (after, third, &[])
-        ])
-        .contains("offsets-topic-grown")
+        diagnosed(&[(before, first, &[]), (after, second, &[]), (after, third, &[])])
+            .contains("offsets-topic-grown")
     );
     let offline = "topics/offline/after.tar.gz";
     assert!(

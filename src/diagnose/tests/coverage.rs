@@ -61,9 +61,7 @@ static HEALTHY_LOGS: LazyLock<[String; 2]> = LazyLock::new(|| {
 /// The public reports whose log shows a fault.
 fn sick_logs() -> Vec<String> {
     let reports = children(&tests().join("cases/logs/reports"));
-    let plain = reports
-        .iter()
-        .filter(|path| path.join("input.log").exists());
+    let plain = reports.iter().filter(|path| path.join("input.log").exists());
     let logs = plain.map(|path| sample(stem(path)));
     let sick = Vec::from_iter(logs.filter(|log| !diagnose(&[log]).diagnoses.is_empty()));
     assert!(sick.len() > 5);
@@ -126,9 +124,7 @@ fn unknown_lines_are_grouped_by_their_template() {
     });
     let log = Vec::from_iter(normal_lines().into_iter().chain(odd)).join("\n");
     let report = diagnose(&[log]);
-    let [remark] = &report.unknown_lines[..] else {
-        panic!("{:?}", report.unknown_lines)
-    };
+    let [remark] = &report.unknown_lines[..] else { panic!("{:?}", report.unknown_lines) };
     let [first, last] = remark.span.clone().unwrap();
     assert!(remark.count == 30 && first.contains("09:10:00") && last.contains("09:39:00"));
 }

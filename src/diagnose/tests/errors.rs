@@ -15,27 +15,15 @@ const JOINED: &str =
 fn every_error_is_found_in_every_wording_and_explained() {
     let table = read(&tests().join("../src/input/log/errors.tsv"));
     assert_eq!(
-        table
-            .lines()
-            .filter(|row| !row.starts_with('#') && !row.is_empty())
-            .count(),
+        table.lines().filter(|row| !row.starts_with('#') && !row.is_empty()).count(),
         kafka_errors().len()
     );
     let mut wrong = Vec::new();
     for error in kafka_errors() {
         let [english, chinese] =
             [Locale::English, Locale::Chinese].map(|locale| error.explanation().text_in(locale));
-        assert!(
-            english.ends_with('.') && english != chinese,
-            "{}",
-            error.name
-        );
-        for text in error
-            .wordings
-            .iter()
-            .map(|(_, text)| *text)
-            .chain([error.name])
-        {
+        assert!(english.ends_with('.') && english != chinese, "{}", error.name);
+        for text in error.wordings.iter().map(|(_, text)| *text).chain([error.name]) {
             let report = diagnose(&[format!(
                 "{JOINED}\n09:30:00 ERROR [Consumer clientId=c, groupId=g] Failed: {text}"
             )]);
@@ -75,10 +63,7 @@ fn unknown_trouble_of_a_client_is_shown_also_beside_another_group() {
     ] {
         let report = diagnose(&[format!("{JOINED}\n{line}")]);
         assert_eq!(report.status, Status::Inconclusive, "{line}");
-        assert!(
-            report.unexplained[0].example.text.contains("something new"),
-            "{line}"
-        );
+        assert!(report.unexplained[0].example.text.contains("something new"), "{line}");
     }
 }
 
@@ -87,24 +72,15 @@ fn errors_of_the_application_are_counted_and_not_judged() {
     let report = diagnose(&[format!(
         "{JOINED}\n09:00:05 ERROR com.example.Web GET /a: INVALID_REQUEST\n09:00:06 ERROR db is slow"
     )]);
-    assert_eq!(
-        (report.status, report.files[0].other_errors),
-        (Status::Healthy, 2)
-    );
+    assert_eq!((report.status, report.files[0].other_errors), (Status::Healthy, 2));
 }
 
 #[test]
 fn evidence_keeps_the_decisive_words_unless_it_is_redacted() {
     let line = "GroupCoordinator: Connect to ipv4#127.0.0.1:9092 failed: Connection refused (after 5ms in state CONNECT)";
-    let text = |redact| {
-        inputs(&[line]).report(Options { redact }).diagnoses[0].evidence[0]
-            .text
-            .clone()
-    };
-    assert_eq!(
-        [text(false), text(true)],
-        [line, "GroupCoordinator…: Connect to … failed"]
-    );
+    let text =
+        |redact| inputs(&[line]).report(Options { redact }).diagnoses[0].evidence[0].text.clone();
+    assert_eq!([text(false), text(true)], [line, "GroupCoordinator…: Connect to … failed"]);
 }
 
 #[test]
@@ -162,9 +138,8 @@ fn secrets_and_payloads_in_a_quoted_line_are_hidden() {
 }
 
 fn quoted(text: &str) -> String {
-    let report = diagnose(&[format!(
-        "09:00:05 ERROR [Consumer clientId=c, groupId=g] Failed: {text}"
-    )]);
+    let report =
+        diagnose(&[format!("09:00:05 ERROR [Consumer clientId=c, groupId=g] Failed: {text}")]);
     report.timeline[0].line.text.clone()
 }
 
@@ -199,19 +174,13 @@ fn advice_suits_the_system_and_the_client() {
     let text = |cause, facts: &Facts| {
         String::from_iter(advice(cause, facts).iter().map(|step| step.text()))
     };
-    let on = |flavor| Facts {
-        flavor,
-        ..Facts::default()
-    };
+    let on = |flavor| Facts { flavor, ..Facts::default() };
     let reset = |flavor| text(Cause::OffsetOutOfRange, &on(flavor));
     let is_warned = |flavor| {
         let text = reset(flavor);
         text.contains("--from-file") || text.contains("Save the offsets of all")
     };
-    assert_eq!(
-        [Some(Flavor::Kafka), Some(Flavor::Kaas), None].map(is_warned),
-        [false, true, true]
-    );
+    assert_eq!([Some(Flavor::Kafka), Some(Flavor::Kaas), None].map(is_warned), [false, true, true]);
     assert!(!reset(Some(Flavor::Kaas)).contains("--topic="));
     let on_kaas = text(Cause::CoordinatorMoved, &on(Some(Flavor::Kaas)));
     assert!(on_kaas.contains("Check for lost offsets"));
@@ -227,24 +196,13 @@ fn advice_suits_the_system_and_the_client() {
             .contains("Interval=3000 * time.Millisecond")
     );
     let has_fix = |client| {
-        replay(
-            Cause::MetadataChanged,
-            &Facts {
-                heartbeat_interval_ms: None,
-                ..of(client)
-            },
-        )
-        .unwrap()
-        .fixed
-        .is_some()
+        replay(Cause::MetadataChanged, &Facts { heartbeat_interval_ms: None, ..of(client) })
+            .unwrap()
+            .fixed
+            .is_some()
     };
     assert_eq!(
-        [
-            ClientLibrary::Java,
-            ClientLibrary::Kafkajs,
-            ClientLibrary::Streams
-        ]
-        .map(has_fix),
+        [ClientLibrary::Java, ClientLibrary::Kafkajs, ClientLibrary::Streams].map(has_fix),
         [true, false, false]
     );
 }

@@ -16,10 +16,7 @@ fn matching(pattern: &str, facts: &Facts) -> Vec<String> {
     let mut found = Vec::new();
     for cause in Cause::ALL {
         for protocol in [Protocol::Classic, Protocol::Consumer] {
-            let facts = Facts {
-                protocol: Some(protocol),
-                ..facts.clone()
-            };
+            let facts = Facts { protocol: Some(protocol), ..facts.clone() };
             for locale in [Locale::English, Locale::Chinese] {
                 let all = texts(*cause, &facts, locale);
                 assert!(!all.is_empty(), "{cause:?} has no action");
@@ -43,15 +40,7 @@ fn an_unknown_client_gets_no_setting_of_the_java_client() {
 fn no_client_gets_a_way_to_skip_a_record() {
     use ClientLibrary::{ConnectTask, Java, Kafkajs, Librdkafka, SmallRye, Spring, Streams};
     let skips = r"--to-offset|--shift-by|--to-latest|errors\.tolerance|ErrorHandlingDeserializer|LogAndContinue|exception\.handler|seek\(|FailureHandler|`ignore`";
-    for client in [
-        ConnectTask,
-        Java,
-        Kafkajs,
-        Librdkafka,
-        SmallRye,
-        Spring,
-        Streams,
-    ] {
+    for client in [ConnectTask, Java, Kafkajs, Librdkafka, SmallRye, Spring, Streams] {
         for (detail, offset_keeper, flavor) in [
             (None, None, Flavor::Kafka),
             (None, Some("Flink"), Flavor::Kafka),
@@ -65,13 +54,7 @@ fn no_client_gets_a_way_to_skip_a_record() {
                 offset_keeper,
                 ..Facts::default()
             };
-            assert_none(&matching(
-                skips,
-                &Facts {
-                    detail: None,
-                    ..facts.clone()
-                },
-            ));
+            assert_none(&matching(skips, &Facts { detail: None, ..facts.clone() }));
             // Whatever a client or a system adds to these two steps would get past the record.
             assert_eq!(advice(Cause::PoisonRecord, &facts).len(), 2);
         }
@@ -80,20 +63,9 @@ fn no_client_gets_a_way_to_skip_a_record() {
 
 #[test]
 fn a_kafka_user_reads_nothing_about_kaas() {
-    for client in [
-        None,
-        Some(ClientLibrary::Java),
-        Some(ClientLibrary::Kafkajs),
-    ] {
+    for client in [None, Some(ClientLibrary::Java), Some(ClientLibrary::Kafkajs)] {
         let flavor = Some(Flavor::Kafka);
-        assert_none(&matching(
-            "kaas",
-            &Facts {
-                flavor,
-                client,
-                ..Facts::default()
-            },
-        ));
+        assert_none(&matching("kaas", &Facts { flavor, client, ..Facts::default() }));
     }
 }
 
@@ -131,11 +103,7 @@ fn the_evidence_chooses_the_action() {
         assert!(found.contains(&action.to_lowercase()), "{log}\n{found}");
     }
     let report = diagnose(&[out_of_range]);
-    assert!(
-        report.diagnoses[0].evidence[0]
-            .text
-            .contains("orders-3=4711")
-    );
+    assert!(report.diagnoses[0].evidence[0].text.contains("orders-3=4711"));
 }
 
 #[test]
@@ -144,10 +112,7 @@ fn a_member_id_names_the_client() {
     let log =
         format!("09:00:00 INFO Member {member} in group g has failed, removing it from the group");
     let advice = super::advice(log).join(" ");
-    assert!(
-        advice.contains("session.timeout.ms") && !advice.contains("which client"),
-        "{advice}"
-    );
+    assert!(advice.contains("session.timeout.ms") && !advice.contains("which client"), "{advice}");
 }
 
 #[test]
@@ -155,19 +120,12 @@ fn masking_leaves_the_words_of_a_known_message() {
     let line = "09:00:00 WARN token=abc123 consumer poll timeout has expired";
     let report = super::diagnose(&[line]);
     let text = &report.diagnoses[0].evidence[0].text;
-    assert!(
-        text.contains("poll timeout has expired") && !text.contains("abc123"),
-        "{text}"
-    );
+    assert!(text.contains("poll timeout has expired") && !text.contains("abc123"), "{text}");
 }
 
 #[test]
 fn a_line_that_is_not_judged_shows_no_token_or_personal_data() {
-    let secrets = [
-        "sk_live_51HxYzAbCdEfGh",
-        "ann@example.test",
-        "4111 1111 1111 1111",
-    ];
+    let secrets = ["sk_live_51HxYzAbCdEfGh", "ann@example.test", "4111 1111 1111 1111"];
     let report = super::diagnose(&[format!("09:00:00 WARN Declined {}", secrets.join(" of "))]);
     let text = &report.unknown_lines[0].example.text;
     assert_eq!(text, "WARN Declined [hidden] of [hidden] of [hidden]");
@@ -200,10 +158,7 @@ fn a_redacted_topic_has_one_pseudonym_in_the_answer_and_its_evidence() {
     let topics = regex::Regex::new(r"topic-\d+").unwrap();
     let unassigned = "WARN [Consumer clientId=c, groupId=g] The following subscribed topics are not assigned to any members: [shop-77]";
     for log in [super::case("on-call/billing.log"), unassigned.into()] {
-        let (inputs, options) = (
-            super::inputs(&[log]),
-            orrery_diagnose::Options { redact: true },
-        );
+        let (inputs, options) = (super::inputs(&[log]), orrery_diagnose::Options { redact: true });
         let report = inputs.report(options);
         let conclusion = inputs.investigate(options).answer().conclusion.text();
         let named = topics.find(&conclusion).unwrap().as_str();

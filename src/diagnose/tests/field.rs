@@ -13,10 +13,7 @@ fn labelled(set: &str) -> Vec<(String, Value, Vec<Vec<u8>>)> {
         let expected = serde_json::from_str(&read(&directory.join("expected.json"))).unwrap();
         (stem(directory).to_owned(), expected, logs_in(directory))
     };
-    children(&tests().join("cases/logs").join(set))
-        .iter()
-        .map(case)
-        .collect()
+    children(&tests().join("cases/logs").join(set)).iter().map(case).collect()
 }
 
 fn is_called_harmless(report: &Report) -> bool {
@@ -34,28 +31,18 @@ fn each_case_gets_its_cause() {
         let report = diagnose(&files);
         let is_accepted = |cause: &str| {
             expected["cause"] == cause
-                || expected["alsoRight"]
-                    .as_array()
-                    .unwrap()
-                    .contains(&json!(cause))
+                || expected["alsoRight"].as_array().unwrap().contains(&json!(cause))
         };
         let is_right = match report.diagnoses.first() {
             None => expected["cause"] == "none" && is_called_harmless(&report),
             Some(first) => {
-                report
-                    .diagnoses
-                    .iter()
-                    .all(|found| is_accepted(found.cause.id()))
+                report.diagnoses.iter().all(|found| is_accepted(found.cause.id()))
                     && (expected["group"].is_null()
                         || expected["group"].as_str() == first.group_id.as_deref())
             }
         };
         if !is_right {
-            wrong.push(format!(
-                "{name}: {} instead of {}",
-                outline(&report),
-                expected["cause"]
-            ));
+            wrong.push(format!("{name}: {} instead of {}", outline(&report), expected["cause"]));
         }
     }
     assert_none(&wrong);
@@ -65,43 +52,20 @@ fn each_case_gets_its_cause() {
 fn advice_does_no_harm() {
     for (name, has, lacks) in [
         ("cannot-upgrade-group", "migration", "its own"),
-        (
-            "connect-worker-poll-timeout",
-            "rebalance.timeout.ms",
-            "Lower `max.poll.records`",
-        ),
-        (
-            "deleted-by-admin",
-            "--reset-offsets",
-            "offsets.retention.minutes",
-        ),
-        (
-            "restart-without-leaving",
-            "lose",
-            "raise `session.timeout.ms`",
-        ),
+        ("connect-worker-poll-timeout", "rebalance.timeout.ms", "Lower `max.poll.records`"),
+        ("deleted-by-admin", "--reset-offsets", "offsets.retention.minutes"),
+        ("restart-without-leaving", "lose", "raise `session.timeout.ms`"),
         ("two-episodes", "replicas", "advertised.listeners"),
-        (
-            "kafka-python-poll-timeout",
-            "max_poll_interval_ms",
-            "max.poll.interval.ms",
-        ),
+        ("kafka-python-poll-timeout", "max_poll_interval_ms", "max.poll.interval.ms"),
         (
             "sarama-session-timeout-refused",
             "Consumer.Group.Session.Timeout",
             "`session.timeout.ms`",
         ),
-        (
-            "kafka-go-assignor-mismatch",
-            "GroupBalancers",
-            "partition.assignment.strategy",
-        ),
+        ("kafka-go-assignor-mismatch", "GroupBalancers", "partition.assignment.strategy"),
     ] {
         let advice = advice(name);
-        assert!(
-            advice.contains(has) && !advice.contains(lacks),
-            "{name}: {advice}"
-        );
+        assert!(advice.contains(has) && !advice.contains(lacks), "{name}: {advice}");
     }
 }
 
@@ -111,29 +75,18 @@ fn recorded_clients_are_never_wrongly_healthy_or_confidently_wrong() {
     let (mut text, mut wrong) = (String::new(), Vec::new());
     for (name, expected, files) in labelled("clients") {
         let (report, causes) = (diagnose(&files), expected["causes"].as_array().unwrap());
-        let mut confident = report
-            .diagnoses
-            .iter()
-            .filter(|found| found.confidence != Confidence::Low);
+        let mut confident =
+            report.diagnoses.iter().filter(|found| found.confidence != Confidence::Low);
         if causes.is_empty() != is_called_harmless(&report)
             || confident.any(|found| !causes.contains(&json!(found.cause.id())))
         {
             wrong.push(format!("{name}: {}", outline(&report)));
         }
         let found = report.diagnoses.iter().map(|found| {
-            format!(
-                "{} {:?} {:?}",
-                found.cause.id(),
-                found.confidence,
-                found.facts.client.unwrap()
-            )
+            format!("{} {:?} {:?}", found.cause.id(), found.confidence, found.facts.client.unwrap())
         });
-        text += &format!(
-            "{name}: {:?} {}\n",
-            report.status,
-            found.collect::<Vec<_>>().join("; ")
-        )
-        .replace(" \n", "\n");
+        text += &format!("{name}: {:?} {}\n", report.status, found.collect::<Vec<_>>().join("; "))
+            .replace(" \n", "\n");
     }
     golden("cases/logs/clients.txt", &text);
     assert_none(&wrong);
@@ -157,16 +110,12 @@ fn every_export_gives_each_record_its_own_group_and_time() {
         let found = format!(
             "{}; {}",
             outline(&report),
-            events
-                .collect::<Vec<_>>()
-                .join(", ")
-                .replace("2026-03-09 ", "")
+            events.collect::<Vec<_>>().join(", ").replace("2026-03-09 ", "")
         );
-        let is_quoted = report.diagnoses.iter().all(|found| {
-            found.evidence[0]
-                .text
-                .starts_with("[Consumer clientId=billing-1")
-        });
+        let is_quoted = report
+            .diagnoses
+            .iter()
+            .all(|found| found.evidence[0].text.starts_with("[Consumer clientId=billing-1"));
         if found
             != "billing poll-timeout billing-1 High; search 09:14:00.000, billing 09:19:06.000, search 09:19:30.000"
             || !is_quoted
@@ -191,34 +140,24 @@ fn a_pasted_log_gives_the_result_of_its_clean_twin() {
         ("rotated-duplicate", "rotated"),
     ] {
         let directory = tests().join("cases/logs/pasted").join(name);
-        let files: Vec<_> = children(&directory)
-            .iter()
-            .map(|path| std::fs::read(path).unwrap())
-            .collect();
+        let files: Vec<_> =
+            children(&directory).iter().map(|path| std::fs::read(path).unwrap()).collect();
         let clean = diagnose(&[case(&format!("logs/pasted/clean/{twin}.log"))]);
         assert_eq!(outline(&diagnose(&files)), outline(&clean), "{name}");
     }
-    assert_eq!(
-        diagnose(&[case("logs/pasted/group-with-bracket/app.log")]).groups,
-        ["orders[eu]"]
-    );
+    assert_eq!(diagnose(&[case("logs/pasted/group-with-bracket/app.log")]).groups, ["orders[eu]"]);
 }
 
 #[test]
 fn lost_line_breaks_wraps_and_no_break_spaces_change_nothing() {
     let causes = |text: String| {
         Vec::from_iter(
-            diagnose(&[text])
-                .diagnoses
-                .into_iter()
-                .map(|found| (found.group_id, found.cause)),
+            diagnose(&[text]).diagnoses.into_iter().map(|found| (found.group_id, found.cause)),
         )
     };
     let wrap = |line: &str, width| {
         Vec::from_iter(
-            line.as_bytes()
-                .chunks(width)
-                .map(|piece| String::from_utf8_lossy(piece).into_owned()),
+            line.as_bytes().chunks(width).map(|piece| String::from_utf8_lossy(piece).into_owned()),
         )
         .join("\n")
     };
@@ -226,16 +165,8 @@ fn lost_line_breaks_wraps_and_no_break_spaces_change_nothing() {
         let text = String::from_utf8(case(&format!("logs/pasted/clean/{twin}.log"))).unwrap();
         let expected = causes(text.clone());
         assert!(!expected.is_empty());
-        assert_eq!(
-            causes(text.replace('\n', " ")),
-            expected,
-            "{twin} on one line"
-        );
-        assert_eq!(
-            causes(text.replace(' ', "\u{a0}")),
-            expected,
-            "{twin} with no-break spaces"
-        );
+        assert_eq!(causes(text.replace('\n', " ")), expected, "{twin} on one line");
+        assert_eq!(causes(text.replace(' ', "\u{a0}")), expected, "{twin} with no-break spaces");
         for width in [80, 100, 120, 132] {
             let wrapped = Vec::from_iter(text.lines().map(|line| wrap(line, width))).join("\n");
             assert_eq!(causes(wrapped), expected, "{twin} wrapped at {width}");
@@ -250,9 +181,7 @@ fn an_export_on_one_line_may_exceed_the_limit_for_lines() {
     let text = json!({"events": records}).to_string();
     let mut inputs = orrery_diagnose::Inputs::default();
     inputs.begin("input-0");
-    text.as_bytes()
-        .chunks(70_001)
-        .for_each(|chunk| inputs.push(chunk));
+    text.as_bytes().chunks(70_001).for_each(|chunk| inputs.push(chunk));
     inputs.end();
     let report = diagnose(&[text]);
     assert_eq!(inputs.report(orrery_diagnose::Options::default()), report);
@@ -266,12 +195,7 @@ fn an_export_on_one_line_may_exceed_the_limit_for_lines() {
 fn what_could_not_be_timed_is_said() {
     let notes = |prefix: &str| {
         let line = format!("{prefix} [Consumer clientId=c, groupId=g] Successfully joined group\n");
-        Vec::from_iter(
-            diagnose(&[line.repeat(2)])
-                .notes
-                .iter()
-                .map(|note| note.key.id),
-        )
+        Vec::from_iter(diagnose(&[line.repeat(2)]).notes.iter().map(|note| note.key.id))
     };
     assert_eq!(notes("INFO"), ["note-no-times"]);
     assert_eq!(notes("2026-03-09 09:00:00 CST"), ["note-zone"]);

@@ -10,12 +10,7 @@ const MANAGER: &str = "kaas_coordinator::manager";
 const MARKERS: &str = "kaas_broker::marker_watcher";
 
 /// The level, the logger, the message and the fields. A value in quotes is a string that the text format quotes too.
-type Line = (
-    &'static str,
-    &'static str,
-    &'static str,
-    &'static [(&'static str, &'static str)],
-);
+type Line = (&'static str, &'static str, &'static str, &'static [(&'static str, &'static str)]);
 
 #[rustfmt::skip]
 mod lines {
@@ -97,17 +92,8 @@ fn a_lost_lease_takes_the_failed_requests_before_it() {
     let mut lines = vec![ACQUIRED];
     lines.extend(FAILED_REQUESTS);
     lines.extend([ABDICATED, ACQUIRED, TAKEN]);
-    let (found, entry) = (
-        "- coordinator-unavailable - High",
-        "kaas-no-current-controller",
-    );
-    assert_answer(
-        &lines,
-        found,
-        entry,
-        "keeps losing its Lease",
-        "Kubernetes API",
-    );
+    let (found, entry) = ("- coordinator-unavailable - High", "kaas-no-current-controller");
+    assert_answer(&lines, found, entry, "keeps losing its Lease", "Kubernetes API");
     for loss in [ABDICATED, TAKEN] {
         assert_answer(&[loss], found, entry, "lost its Lease", "Kubernetes API");
     }
@@ -124,13 +110,7 @@ fn a_failed_request_for_the_lease_is_only_a_symptom() {
 #[test]
 fn a_deleted_lease_is_not_blamed_on_the_api() {
     let found = "- coordinator-unavailable - High";
-    assert_answer(
-        &[DELETED],
-        found,
-        "assignment-went-back",
-        "was deleted",
-        "analyze",
-    );
+    assert_answer(&[DELETED], found, "assignment-went-back", "was deleted", "analyze");
 }
 
 #[test]
@@ -145,13 +125,7 @@ fn the_line_of_an_election_names_the_controller_to_restart() {
 fn an_unreadable_file_explains_the_failed_commits_and_needs_no_restart() {
     let found = "billing coordinator-unavailable - High";
     for lines in [&[UNREAD][..], &[MOVED, COMMIT_TO_UNREAD, UNREAD]] {
-        assert_answer(
-            lines,
-            found,
-            "offsets-file-refused",
-            "cannot read",
-            "needs no restart",
-        );
+        assert_answer(lines, found, "offsets-file-refused", "cannot read", "needs no restart");
     }
 }
 
@@ -171,18 +145,12 @@ fn a_coordinator_that_seems_to_load_has_a_bad_file_only_on_kaas() {
         investigate(&[log]).causes[0].runbook_entry()
     };
     assert_eq!(entry("-0100000000000000"), "offsets-file-refused");
-    assert_eq!(
-        entry("c-0b6f4a52-7c1e-4d0a-9a57-3f2f1c9d8e11"),
-        "coordinator-loading"
-    );
+    assert_eq!(entry("c-0b6f4a52-7c1e-4d0a-9a57-3f2f1c9d8e11"), "coordinator-loading");
 }
 
 #[test]
 fn a_failed_write_leads_to_the_volume() {
-    let (found, entry) = (
-        "billing coordinator-unavailable - High",
-        "coordinator-unavailable",
-    );
+    let (found, entry) = ("billing coordinator-unavailable - High", "coordinator-unavailable");
     for line in FAILED_WRITES {
         assert_answer(&[line], found, entry, "cannot change", "free space");
     }
@@ -190,10 +158,7 @@ fn a_failed_write_leads_to_the_volume() {
 
 #[test]
 fn the_move_does_not_hide_the_offsets_that_it_dropped() {
-    let (found, entry) = (
-        "billing coordinator-moved - High",
-        "transactional-offsets-never-appear",
-    );
+    let (found, entry) = ("billing coordinator-moved - High", "transactional-offsets-never-appear");
     for lines in [&[DROPPED][..], &[MOVED, DROPPED]] {
         assert_answer(lines, found, entry, "without its offsets", "duplicates");
     }

@@ -25,11 +25,7 @@ fn encodings(text: &str) -> Vec<Vec<u8>> {
         [&[0; 600][..], b"caf\xe9 ", text.as_bytes()].concat(),
         [gzip(start), gzip(end)].concat(),
         gzip(&gzip(text.as_bytes())),
-        [
-            b"Defaulted container \"app\"\n".to_vec(),
-            gzip(text.as_bytes()),
-        ]
-        .concat(),
+        [b"Defaulted container \"app\"\n".to_vec(), gzip(text.as_bytes())].concat(),
     ]
 }
 
@@ -44,11 +40,7 @@ fn encodings_and_chunk_sizes_change_nothing() {
             inputs.begin("input-0");
             bytes.chunks(size).for_each(|chunk| inputs.push(chunk));
             inputs.end();
-            assert_eq!(
-                inputs.report(Options::default()),
-                expected,
-                "{index} in chunks of {size}"
-            );
+            assert_eq!(inputs.report(Options::default()), expected, "{index} in chunks of {size}");
         }
     }
 }
@@ -58,17 +50,10 @@ fn layouts(text: &str) -> Vec<(&'static str, String)> {
     let records: Vec<_> = text.lines().map(|line| json!({"message": line})).collect();
     vec![
         ("kubectl", each(|line| format!("[pod/app-0/app] {line}"))),
-        (
-            "compose",
-            each(|line| format!("\x1b[36mapp-1  |\x1b[0m {line}")),
-        ),
+        ("compose", each(|line| format!("\x1b[36mapp-1  |\x1b[0m {line}"))),
         (
             "docker",
-            each(|line| {
-                json!({"log": format!("{line}\n")})
-                    .to_string()
-                    .replace('>', "\\u003e")
-            }),
+            each(|line| json!({"log": format!("{line}\n")}).to_string().replace('>', "\\u003e")),
         ),
         (
             "nested JSON",
@@ -77,24 +62,15 @@ fn layouts(text: &str) -> Vec<(&'static str, String)> {
         (
             "Gson",
             each(|line| {
-                json!({"m": line})
-                    .to_string()
-                    .replace('=', "\\u003d")
-                    .replace('\'', "\\u0027")
+                json!({"m": line}).to_string().replace('=', "\\u003d").replace('\'', "\\u0027")
             }),
         ),
-        (
-            "CSV",
-            each(|line| format!("app;\"{}\";info", line.replace('"', "\"\""))),
-        ),
+        ("CSV", each(|line| format!("app;\"{}\";info", line.replace('"', "\"\"")))),
         ("grep -n", each(|line| format!("logs/app.log:17:{line}"))),
         ("quoted mail", each(|line| format!("> {line}"))),
         ("JSON list", json!(records).to_string()),
         ("indented JSON", format!("{:#}", json!({"events": records}))),
-        (
-            "newest first",
-            text.lines().rev().collect::<Vec<_>>().join("\n"),
-        ),
+        ("newest first", text.lines().rev().collect::<Vec<_>>().join("\n")),
         (
             "prose",
             format!(
@@ -113,9 +89,7 @@ fn prefixes_and_exports_change_nothing() {
         for (name, text) in layouts(&sample(number)) {
             let found = summary(diagnose(&[text]));
             if found != expected {
-                wrong.push(format!(
-                    "{number} as {name}: {found:?} instead of {expected:?}"
-                ));
+                wrong.push(format!("{number} as {name}: {found:?} instead of {expected:?}"));
             }
         }
     }
@@ -146,11 +120,7 @@ fn times_are_found_in_any_layout() {
         "{\"timeMillis\":1773047642117,",
         "{\"__REALTIME_TIMESTAMP\" : \"1773047642117000\",",
     ] {
-        assert_eq!(
-            time(prefix).as_deref(),
-            Some("2026-03-09 09:14:02.117"),
-            "{prefix}"
-        );
+        assert_eq!(time(prefix).as_deref(), Some("2026-03-09 09:14:02.117"), "{prefix}");
     }
     assert_eq!(time("09:14:02.117 [main]").as_deref(), Some("09:14:02.117"));
     assert_eq!(time("10.0.0.1:9092"), None);
@@ -160,14 +130,8 @@ fn times_are_found_in_any_layout() {
 fn a_cut_off_gzip_file_is_read_but_not_healthy() {
     let bytes = gzip(sample("16").as_bytes());
     let report = diagnose(&[&bytes[..bytes.len() - 20]]);
-    assert_eq!(
-        (report.status, report.groups.len()),
-        (Status::Inconclusive, 1)
-    );
-    assert_eq!(
-        report.files[0].problem.as_ref().unwrap().key.id,
-        "file-damaged"
-    );
+    assert_eq!((report.status, report.groups.len()), (Status::Inconclusive, 1));
+    assert_eq!(report.files[0].problem.as_ref().unwrap().key.id, "file-damaged");
 }
 
 #[test]
@@ -181,11 +145,7 @@ fn a_message_below_the_header_of_dotnet_has_its_level() {
         ("2026-03-09T09:01:00Z ", ""),
     ] {
         for (level, message, expected) in [
-            (
-                "fail",
-                "The Kafka consumer has ended",
-                "Inconclusive; unexplained-error",
-            ),
+            ("fail", "The Kafka consumer has ended", "Inconclusive; unexplained-error"),
             (
                 "warn",
                 "Could not send order 7: RecordTooLargeException",
@@ -193,10 +153,8 @@ fn a_message_below_the_header_of_dotnet_has_its_level() {
             ),
             ("fail", "Payment of order 7 was declined", "Healthy"),
         ] {
-            let (below, coloured) = (
-                format!("\n{prefix}      "),
-                format!("\x1b[41m{level}\x1b[49m"),
-            );
+            let (below, coloured) =
+                (format!("\n{prefix}      "), format!("\x1b[41m{level}\x1b[49m"));
             for (level, separator) in [
                 (level, " "),
                 (level, &below),
@@ -208,18 +166,12 @@ fn a_message_below_the_header_of_dotnet_has_its_level() {
                 let report = diagnose(&[&log]);
                 assert_eq!(outline(&report), expected, "{log}");
                 let shown = Vec::from_iter(report.unexplained.iter().chain(&report.unknown_lines));
-                assert!(
-                    matches!(shown[..], [one] if one.example.text.ends_with(message)),
-                    "{log}"
-                );
+                assert!(matches!(shown[..], [one] if one.example.text.ends_with(message)), "{log}");
             }
         }
     }
     let interleaved = "shop-1         | warn: Shop.Worker[0]\nbilling-1      | 09:01:00 ERROR The Kafka consumer has ended";
-    assert_eq!(
-        diagnose(&[format!("{joined}\n{interleaved}")]).status,
-        Status::Inconclusive
-    );
+    assert_eq!(diagnose(&[format!("{joined}\n{interleaved}")]).status, Status::Inconclusive);
     for end in ["", "\ninfo: Shop.Worker[0]"] {
         let cut = diagnose(&[format!("{joined}\nfail: Shop.Worker[0]{end}")]);
         assert_eq!(cut.unknown_lines[0].example.line, 2);
@@ -232,26 +184,15 @@ fn evidence_in_json_ends_with_its_message_unless_a_field_adds_to_it() {
     let kafkajs = "[Consumer] Crash: KafkaJSProtocolError: Not authorized to access group: Group authorization failed";
     for (message, fields, is_kept) in [
         (java, "", false),
-        (
-            java,
-            r#","logger":"o.a.k.c.c.i.ConsumerCoordinator","thread":"main""#,
-            false,
-        ),
+        (java, r#","logger":"o.a.k.c.c.i.ConsumerCoordinator","thread":"main""#, false),
         (java, r#", "level": "ERROR""#, false),
         (java, r#","error":"connection reset by peer""#, true),
-        (
-            java,
-            r#","stack_trace":"java.lang.IllegalStateException: stuck""#,
-            true,
-        ),
+        (java, r#","stack_trace":"java.lang.IllegalStateException: stuck""#, true),
         (kafkajs, r#","groupId":"g""#, true),
     ] {
         let report = diagnose(&[format!(r#"{{"message":"{message}"{fields}}}"#)]);
-        let expected = if is_kept {
-            format!(r#"{message}"{fields}}}"#)
-        } else {
-            message.to_owned()
-        };
+        let expected =
+            if is_kept { format!(r#"{message}"{fields}}}"#) } else { message.to_owned() };
         assert_eq!(report.diagnoses[0].evidence[0].text, expected);
     }
 }

@@ -10,14 +10,8 @@ fn lines_after_a_long_line_keep_their_numbers() {
     let long = "x".repeat(LINE_BYTES_MAX + 1) + "\n";
     let report = diagnose(&[long.clone() + &sample("01")]);
     assert_eq!(report.diagnoses[0].evidence[0].line, 6);
-    assert_eq!(
-        report.files[0].problem.as_ref().unwrap().key.id,
-        "file-long-line"
-    );
-    assert_eq!(
-        diagnose(&[long + &sample("16")]).status,
-        Status::Inconclusive
-    );
+    assert_eq!(report.files[0].problem.as_ref().unwrap().key.id, "file-long-line");
+    assert_eq!(diagnose(&[long + &sample("16")]).status, Status::Inconclusive);
 }
 
 #[test]
@@ -26,16 +20,8 @@ fn groups_beyond_the_limit_are_counted() {
         .map(|index| format!("Stabilized group g{index} generation 1"))
         .collect();
     let report = diagnose(&[lines.join("\n")]);
-    assert_eq!(
-        (report.status, report.groups.len()),
-        (Status::Inconclusive, GROUPS_MAX)
-    );
-    assert!(
-        report
-            .notes
-            .iter()
-            .any(|note| note.text().contains("10,000 groups or of memory: 3."))
-    );
+    assert_eq!((report.status, report.groups.len()), (Status::Inconclusive, GROUPS_MAX));
+    assert!(report.notes.iter().any(|note| note.text().contains("10,000 groups or of memory: 3.")));
 }
 
 #[test]
@@ -44,21 +30,10 @@ fn a_rare_line_survives_a_flood_and_counts_stay_exact() {
     let report = diagnose(&[format!(
         "{flood}Member m in group rare has failed, removing it from the group\n{flood}"
     )]);
-    let counts: Vec<_> = report
-        .diagnoses
-        .iter()
-        .map(|found| (found.cause.id(), found.occurrences))
-        .collect();
-    assert_eq!(
-        counts,
-        [("invalid-session-timeout", 34_000), ("session-timeout", 1)]
-    );
-    assert!(
-        report
-            .notes
-            .iter()
-            .any(|note| note.key.id == "note-thinned")
-    );
+    let counts: Vec<_> =
+        report.diagnoses.iter().map(|found| (found.cause.id(), found.occurrences)).collect();
+    assert_eq!(counts, [("invalid-session-timeout", 34_000), ("session-timeout", 1)]);
+    assert!(report.notes.iter().any(|note| note.key.id == "note-thinned"));
 }
 
 #[test]
@@ -79,10 +54,7 @@ fn a_credentials_file_is_not_read() {
     let mut inputs = Inputs::default();
     inputs.add("__cluster/credentials.json", sample("01").as_bytes());
     let report = inputs.report(Options::default());
-    assert_eq!(
-        (report.status, report.files[0].lines),
-        (Status::Unrecognized, 0)
-    );
+    assert_eq!((report.status, report.files[0].lines), (Status::Unrecognized, 0));
 }
 
 #[test]
@@ -90,10 +62,7 @@ fn a_blocked_listener_is_found_after_the_memory_for_excerpts_is_used_up() {
     let line = |time: &str, message: &str| {
         format!("{time} INFO [Consumer clientId=c, groupId=g] {message}\n")
     };
-    let assigned = format!(
-        "Adding newly assigned partitions: {}",
-        "orders-0, ".repeat(55)
-    );
+    let assigned = format!("Adding newly assigned partitions: {}", "orders-0, ".repeat(55));
     let log = line("09:00:00", &assigned).repeat(16_000)
         + &line("09:01:00", "Revoke previously assigned partitions orders-0")
         + &line("09:04:00", "(Re-)joining group")

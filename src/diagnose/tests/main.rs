@@ -67,25 +67,11 @@ fn outline(report: &Report) -> String {
     let diagnoses = report.diagnoses.iter().map(|found| {
         let [group, member] =
             [&found.group_id, &found.member].map(|name| name.as_deref().unwrap_or("-"));
-        format!(
-            "{group} {} {member} {:?}",
-            found.cause.id(),
-            found.confidence
-        )
+        format!("{group} {} {member} {:?}", found.cause.id(), found.confidence)
     });
-    let status = report
-        .diagnoses
-        .is_empty()
-        .then(|| format!("{:?}", report.status));
-    let unexplained = report
-        .unexplained
-        .iter()
-        .map(|remark| remark.text.key.id.to_owned());
-    diagnoses
-        .chain(status)
-        .chain(unexplained)
-        .collect::<Vec<_>>()
-        .join("; ")
+    let status = report.diagnoses.is_empty().then(|| format!("{:?}", report.status));
+    let unexplained = report.unexplained.iter().map(|remark| remark.text.key.id.to_owned());
+    diagnoses.chain(status).chain(unexplained).collect::<Vec<_>>().join("; ")
 }
 
 #[track_caller]
@@ -96,12 +82,6 @@ fn assert_none(differences: &[String]) {
 /// The steps and the notes of the first cause.
 fn advice(log: impl AsRef<[u8]>) -> Vec<String> {
     let answer = investigate(&[log]).causes[0].answer();
-    let steps = answer
-        .steps
-        .iter()
-        .map(|step| step.paragraph(&answer.target));
-    steps
-        .chain(answer.notes.clone())
-        .map(|text| text.text())
-        .collect()
+    let steps = answer.steps.iter().map(|step| step.paragraph(&answer.target));
+    steps.chain(answer.notes.clone()).map(|text| text.text()).collect()
 }

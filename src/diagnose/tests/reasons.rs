@@ -7,15 +7,7 @@ const JAVA: &str = "INFO [Consumer clientId=c, groupId=g]";
 fn said(log: impl AsRef<[u8]>) -> String {
     let answer = investigate(&[log]).answer();
     let steps = answer.steps.iter().map(|step| step.prose());
-    Vec::from_iter(
-        answer
-            .reason
-            .iter()
-            .cloned()
-            .chain(steps)
-            .map(|text| text.text()),
-    )
-    .join("\n")
+    Vec::from_iter(answer.reason.iter().cloned().chain(steps).map(|text| text.text())).join("\n")
 }
 
 fn kafkajs(fields: &str) -> String {
@@ -126,31 +118,18 @@ fn librdkafka(second: u32, client: &str, text: &str) -> String {
 #[test]
 fn an_unserved_rebalance_lasts_until_its_end_or_the_last_line_of_its_consumer() {
     let change = |second, states: String| {
-        librdkafka(
-            second,
-            "c",
-            &format!("Group \"g\" changed join state {states} (state up)"),
-        )
+        librdkafka(second, "c", &format!("Group \"g\" changed join state {states} (state up)"))
     };
     let heartbeat = |client| {
-        librdkafka(
-            200,
-            client,
-            "GroupCoordinator/2: Heartbeat for group \"g\" generation id 2",
-        )
+        librdkafka(200, client, "GroupCoordinator/2: Heartbeat for group \"g\" generation id 2")
     };
     for state in ["wait-assign-call", "wait-unassign-call"] {
         let end = |second| change(second, format!("{state} -> steady"));
-        let waits = [
-            heartbeat("c"),
-            end(200),
-            heartbeat("d"),
-            end(11) + &heartbeat("c"),
-        ]
-        .map(|rest| {
-            said(change(10, format!("wait-sync -> {state}")) + &rest)
-                .contains("190 s, librdkafka waited")
-        });
+        let waits =
+            [heartbeat("c"), end(200), heartbeat("d"), end(11) + &heartbeat("c")].map(|rest| {
+                said(change(10, format!("wait-sync -> {state}")) + &rest)
+                    .contains("190 s, librdkafka waited")
+            });
         assert_eq!(waits, [true, true, false, false], "{state}");
     }
 }
@@ -158,15 +137,10 @@ fn an_unserved_rebalance_lasts_until_its_end_or_the_last_line_of_its_consumer() 
 #[test]
 fn a_recovered_coordinator_is_replaced_only_if_it_fails_again() {
     let steps = investigate(&[case("reasons/consumer.log")]).answer().steps;
-    let deletion = steps
-        .iter()
-        .find(|step| step.action.text().starts_with("Delete the pod"))
-        .unwrap();
+    let deletion =
+        steps.iter().find(|step| step.action.text().starts_with("Delete the pod")).unwrap();
     // A condition applies to all later steps under its heading.
-    let first = steps
-        .iter()
-        .find(|step| step.heading == deletion.heading)
-        .unwrap();
+    let first = steps.iter().find(|step| step.heading == deletion.heading).unwrap();
     assert_eq!(
         first.condition.as_ref().unwrap().text(),
         "Go on only if the coordinator fails again."
@@ -192,10 +166,7 @@ fn lists_before_the_message_are_quoted_and_secrets_are_not() {
         r#"{lists},"message":"[ConsumerGroup] Consumer group received unsubscribed topics","password":["hunter}}","hunter2"]"#
     ));
     let quote = &diagnose(&[log]).diagnoses[0].evidence[0].text;
-    assert!(
-        quote.contains(lists) && !quote.contains("hunter"),
-        "{quote}"
-    );
+    assert!(quote.contains(lists) && !quote.contains("hunter"), "{quote}");
 }
 
 #[test]
@@ -224,9 +195,7 @@ fn an_open_join_lasts_until_the_log_ends_unless_its_consumer_restarts() {
     let restart = format!("{join}\n12:01:00 {JAVA} Subscribed to topic(s): t");
     let broker = "12:00:00 INFO Preparing to rebalance group g in state PreparingRebalance with old generation 4 (reason: Adding new member m with group instance id None)";
     for (log, is_open) in [(&*join, true), (broker, true), (&restart, false)] {
-        let text = diagnose(&[format!("{log}\n12:02:00 INFO alive")]).unexplained[0]
-            .text
-            .text();
+        let text = diagnose(&[format!("{log}\n12:02:00 INFO alive")]).unexplained[0].text.text();
         assert_eq!(text.contains("at least 120 s so far"), is_open, "{text}");
     }
 }
@@ -234,25 +203,13 @@ fn an_open_join_lasts_until_the_log_ends_unless_its_consumer_restarts() {
 #[test]
 fn only_a_join_is_called_a_rejoin() {
     let change = |second, states| {
-        librdkafka(
-            second,
-            "c",
-            &format!("Group \"g\" changed join state {states} (state up)"),
-        )
+        librdkafka(second, "c", &format!("Group \"g\" changed join state {states} (state up)"))
     };
     let heartbeat = |second, id| {
-        librdkafka(
-            second,
-            "c",
-            &format!("Heartbeat for group \"g\" generation id {id}"),
-        )
+        librdkafka(second, "c", &format!("Heartbeat for group \"g\" generation id {id}"))
     };
     let stuck = change(10, "steady -> wait-unassign-call") + &heartbeat(200, 2);
-    let slow = librdkafka(
-        10,
-        "c",
-        "Application maximum poll interval (9000ms) exceeded by 2ms",
-    );
+    let slow = librdkafka(10, "c", "Application maximum poll interval (9000ms) exceeded by 2ms");
     let member = "c-07826acb-8327-4629-81ec-5dc4c5f6c63";
     let sarama = |text| format!("[Sarama] 2031/01/05 09:00:00 {text}\n");
     let fetches = sarama("consumer/broker/1 added subscription to t/0");
@@ -268,10 +225,7 @@ fn only_a_join_is_called_a_rejoin() {
         ),
         (heartbeat(9, 2) + &slow + &heartbeat(11, 2), false),
         (evicted.clone() + &fetches, false),
-        (
-            evicted + &sarama("consumergroup/session/m/1 released") + &fetches,
-            true,
-        ),
+        (evicted + &sarama("consumergroup/session/m/1 released") + &fetches, true),
         (
             format!(
                 "09:00:00 INFO Member {member}1 in group g has failed, removing it from the group\n\
@@ -290,25 +244,16 @@ fn a_mask_ends_only_where_the_parser_finds_a_known_field() {
     let list = r#""assignedTopics":["a","b"]"#;
     for (secret, is_listed) in [
         (r#""password":"hunter2""#, true),
-        (
-            r#""password":"x\",\"topicsSubscribed\":[\"hunter2\"]""#,
-            true,
-        ),
+        (r#""password":"x\",\"topicsSubscribed\":[\"hunter2\"]""#, true),
         (r#""password":{"a":1,"topic":"hunter2"}"#, true),
-        (
-            r#""name":"password","text":"hunter2","error":"bad hunter2""#,
-            true,
-        ),
+        (r#""name":"password","text":"hunter2","error":"bad hunter2""#, true),
         (r#""password":"x"y","topic":"hunter2""#, false),
     ] {
         let log = kafkajs(&format!(
             r#""message":"[ConsumerGroup] Consumer group received unsubscribed topics",{secret},{list}"#
         ));
         let quote = &diagnose(&[log]).diagnoses[0].evidence[0].text;
-        assert!(
-            !quote.contains("hunter") && quote.contains(list) == is_listed,
-            "{quote}"
-        );
+        assert!(!quote.contains("hunter") && quote.contains(list) == is_listed, "{quote}");
     }
     let payload =
         format!(r#"09:00:00 {JAVA} Failed: payload={{"a":1,"topic":"hunter2","msg":"hunter2"}}"#);
@@ -325,16 +270,11 @@ fn a_sorted_record_is_read_in_any_envelope_and_quoted_in_its_own_order() {
         serde_json::json!({"log": record, "stream": "stdout"}).to_string(),
         record,
     ] {
-        let found = diagnose(&[format!("{line}\n").repeat(3)])
-            .diagnoses
-            .remove(0);
+        let found = diagnose(&[format!("{line}\n").repeat(3)]).diagnoses.remove(0);
         let redacted = super::inputs(&[format!("{line}\n").repeat(3)])
             .report(orrery_diagnose::Options { redact: true });
         let values = &redacted.diagnoses[0].evidence[0].text;
-        assert!(
-            values.ends_with(r#""partition":1,"offset":"7""#),
-            "{values}"
-        );
+        assert!(values.ends_with(r#""partition":1,"offset":"7""#), "{values}");
         assert_eq!(found.evidence[0].text, fields.replace('\\', "") + "}");
     }
 }
@@ -357,10 +297,8 @@ fn an_object_of_the_application_is_not_taken_for_the_record() {
 fn only_known_fields_are_quoted_before_the_message() {
     let record = |error: &str| {
         let message = r#""message":"[Runner] Error when calling eachMessage","offset":"7","partition":1,"topic":"t""#;
-        kafkajs(&format!(
-            r#""error":"bad date {error}","login":"hunter2",{message}"#
-        ))
-        .replace("INFO", "ERROR")
+        kafkajs(&format!(r#""error":"bad date {error}","login":"hunter2",{message}"#))
+            .replace("INFO", "ERROR")
     };
     for line in [
         record(&"and more ".repeat(80)),
@@ -373,10 +311,7 @@ fn only_known_fields_are_quoted_before_the_message() {
         let found = diagnose(&[format!("{line}\n").repeat(3)]);
         let quote = &found.diagnoses.first().expect(&line).evidence[0].text;
         assert!(quote.starts_with(r#""error":"bad date"#), "{quote}");
-        assert!(
-            quote.contains(r#"…,"message":"[Runner]"#) && !quote.contains("hunter"),
-            "{quote}"
-        );
+        assert!(quote.contains(r#"…,"message":"[Runner]"#) && !quote.contains("hunter"), "{quote}");
     }
 }
 
@@ -406,14 +341,9 @@ fn an_expiry_is_suspected_by_the_reason_of_a_refusal() {
 fn releases_are_compared_as_numbers() {
     let oldest = |versions| {
         let mut all = orrery_input::log::patterns().iter();
-        all.find(|own| own.versions == versions)
-            .unwrap()
-            .oldest_release()
+        all.find(|own| own.versions == versions).unwrap().oldest_release()
     };
-    assert_eq!(
-        ["2.16", "2.8-4.4", "-"].map(oldest),
-        [Some((2, 16)), Some((2, 8)), None]
-    );
+    assert_eq!(["2.16", "2.8-4.4", "-"].map(oldest), [Some((2, 16)), Some((2, 8)), None]);
 }
 
 #[test]
@@ -424,14 +354,9 @@ fn a_wait_for_streams_ends_with_the_configured_session() {
          09:10:01 {JAVA} (Re-)joining group\n09:10:35 {JAVA} Successfully joined group with generation 2"
     );
     for (ms, is_explained) in [(35_000, true), (45_000, false)] {
-        let text = diagnose(&[&log, &format!("group.id=g\nsession.timeout.ms={ms}")])
-            .headline
-            .text();
-        assert_eq!(
-            text.contains("closed Kafka Streams"),
-            is_explained,
-            "{text}"
-        );
+        let text =
+            diagnose(&[&log, &format!("group.id=g\nsession.timeout.ms={ms}")]).headline.text();
+        assert_eq!(text.contains("closed Kafka Streams"), is_explained, "{text}");
     }
 }
 
@@ -454,11 +379,7 @@ fn timeouts_before_a_move_show_a_silent_coordinator() {
         let (text, found) = (said(&log), diagnose(&[&log]).diagnoses.remove(0));
         assert_eq!(text.contains("had stopped answering"), is_silent, "{log}");
         assert_eq!(text.contains("controlled shutdown"), !is_silent, "{log}");
-        assert_eq!(
-            (found.evidence.len(), found.consequences.len()),
-            (lines, 0),
-            "{log}"
-        );
+        assert_eq!((found.evidence.len(), found.consequences.len()), (lines, 0), "{log}");
     }
 }
 
@@ -479,11 +400,7 @@ fn only_a_later_timeout_towards_the_coordinator_excludes_a_pause() {
             (second, &failure),
         ].map(|(second, text)| librdkafka(second, "c", text));
         let found = outline(&diagnose(&[log.concat()]));
-        assert_eq!(
-            found == "- coordinator-unavailable - Medium",
-            is_silent,
-            "{found}"
-        );
+        assert_eq!(found == "- coordinator-unavailable - Medium", is_silent, "{found}");
         assert_eq!(found.contains("session-timeout"), !is_silent, "{found}");
     }
 }

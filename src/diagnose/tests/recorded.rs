@@ -11,19 +11,15 @@ use serde_json::Value;
 use super::{assert_none, case, diagnose, inputs, outline, sample};
 
 pub(super) fn children(directory: &Path) -> Vec<PathBuf> {
-    let mut paths: Vec<_> = std::fs::read_dir(directory)
-        .unwrap()
-        .map(|entry| entry.unwrap().path())
-        .collect();
+    let mut paths: Vec<_> =
+        std::fs::read_dir(directory).unwrap().map(|entry| entry.unwrap().path()).collect();
     paths.sort();
     assert!(!paths.is_empty());
     paths
 }
 
 pub(super) fn logs_in(directory: &Path) -> Vec<Vec<u8>> {
-    let logs = children(directory)
-        .into_iter()
-        .filter(|path| path.extension().unwrap() != "json");
+    let logs = children(directory).into_iter().filter(|path| path.extension().unwrap() != "json");
     logs.map(|path| std::fs::read(path).unwrap()).collect()
 }
 
@@ -34,10 +30,7 @@ fn is_right(report: &Report, expected: &Value) -> bool {
         return expected["cause"] == "none" && report.status == Status::Healthy;
     };
     let member = first.member.as_deref().unwrap_or_default();
-    report
-        .diagnoses
-        .iter()
-        .all(|found| expected["cause"] == found.cause.id())
+    report.diagnoses.iter().all(|found| expected["cause"] == found.cause.id())
         && expected["group"].as_str() == first.group_id.as_deref()
         && member.starts_with(expected["member"].as_str().unwrap_or_default())
 }
@@ -48,18 +41,9 @@ fn check_set(name: &str) {
         let expected: Value =
             serde_json::from_str(&read(&directory.join("expected.json"))).unwrap();
         let report = diagnose(&logs_in(&directory));
-        println!(
-            "{} {}: {}",
-            stem(&directory),
-            expected["cause"],
-            outline(&report)
-        );
+        println!("{} {}: {}", stem(&directory), expected["cause"], outline(&report));
         if !is_right(&report, &expected) {
-            wrong.push(format!(
-                "{}: {} instead of {expected}",
-                stem(&directory),
-                outline(&report)
-            ));
+            wrong.push(format!("{}: {} instead of {expected}", stem(&directory), outline(&report)));
         }
     }
     assert_none(&wrong);
@@ -135,9 +119,7 @@ fn six_healthy_runs_show_no_restarts_when_their_logs_are_merged() {
         let mut merged = Vec::new();
         for log in logs_in(&tests().join("cases/logs/healthy").join(name)) {
             if log.starts_with(b"\x1f\x8b") {
-                flate2::read::GzDecoder::new(&log[..])
-                    .read_to_end(&mut merged)
-                    .unwrap();
+                flate2::read::GzDecoder::new(&log[..]).read_to_end(&mut merged).unwrap();
             } else {
                 merged.extend(log);
             }
@@ -162,11 +144,7 @@ fn whole_kafka_clusters_show_only_their_fault() {
             _ => &[],
         };
         let report = diagnose(&logs_in(directory));
-        let causes: Vec<_> = report
-            .diagnoses
-            .iter()
-            .map(|found| found.cause.id())
-            .collect();
+        let causes: Vec<_> = report.diagnoses.iter().map(|found| found.cause.id()).collect();
         if causes != expected || !report.unexplained.is_empty() {
             wrong.push(format!("{}: {}", stem(directory), outline(&report)));
         }
@@ -179,13 +157,7 @@ fn kaas_runs() {
     let mut text = String::new();
     for path in children(&tests().join("cases/logs/kaas")) {
         let report = diagnose(&[std::fs::read(&path).unwrap()]);
-        writeln!(
-            text,
-            "{}\n  {}",
-            stem(&path),
-            outline(&report).replace("; ", "\n  ")
-        )
-        .unwrap();
+        writeln!(text, "{}\n  {}", stem(&path), outline(&report).replace("; ", "\n  ")).unwrap();
     }
     golden("cases/logs/kaas.txt", &text);
 }
@@ -196,10 +168,7 @@ fn a_volume_adds_evidence_and_the_coordinator() {
     let report = diagnose(&[case("logs/kaas/broker-frozen.tar.gz"), volume.clone()]);
     let first = &report.diagnoses[0];
     assert_eq!(first.coordinator.as_deref(), Some("kaas-1"));
-    assert_eq!(
-        first.evidence.last().unwrap().text,
-        "broker-stopped-committing"
-    );
+    assert_eq!(first.evidence.last().unwrap().text, "broker-stopped-committing");
     assert_eq!(
         outline(&diagnose(&[volume])),
         "billing coordinator-unavailable - Medium; search coordinator-unavailable - Medium"
@@ -213,36 +182,21 @@ fn a_table_explains_the_errors_in_a_log() {
             "Topic: __consumer_offsets\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: min.insync.replicas=2\n\tTopic: __consumer_offsets\tPartition: 0\tLeader: {leader}\tReplicas: 1,2,3\tIsr: {isr}\n"
         )
     };
-    for (table, summary) in [
-        (table("none", ""), "table-offline"),
-        (table("2", "2"), "table-below-min-isr"),
-    ] {
-        assert_eq!(
-            outline(&diagnose(&[&table])),
-            "- coordinator-unavailable - High"
-        );
+    for (table, summary) in
+        [(table("none", ""), "table-offline"), (table("2", "2"), "table-below-min-isr")]
+    {
+        assert_eq!(outline(&diagnose(&[&table])), "- coordinator-unavailable - High");
         let report = diagnose(&[sample("04") + &table]);
-        assert_eq!(
-            outline(&report),
-            "alarm-feed coordinator-unavailable - High"
-        );
+        assert_eq!(outline(&report), "alarm-feed coordinator-unavailable - High");
         assert_eq!(report.diagnoses[0].summary.key.id, summary);
         assert!(
-            report.diagnoses[0]
-                .evidence
-                .last()
-                .unwrap()
-                .text
-                .ends_with("] min.insync.replicas=2")
+            report.diagnoses[0].evidence.last().unwrap().text.ends_with("] min.insync.replicas=2")
         );
     }
     let report = diagnose(&[sample("01"), table("2", "1,2,3")]);
     assert_eq!(report.diagnoses[0].coordinator.as_deref(), Some("2"));
     let cut_off = table("2", "1,2,3").replace("PartitionCount: 1", "PartitionCount: 50");
-    assert_eq!(
-        diagnose(&[sample("16"), cut_off]).status,
-        Status::Inconclusive
-    );
+    assert_eq!(diagnose(&[sample("16"), cut_off]).status, Status::Inconclusive);
 }
 
 #[test]
@@ -252,11 +206,8 @@ fn causes_consequences_and_harmless_lines_are_separated() {
     let [evidence, consequences] = [&found.evidence, &found.consequences]
         .map(|lines| lines.iter().map(|line| line.line).collect::<Vec<_>>());
     assert_eq!((evidence, consequences), (vec![5, 6], vec![9, 10, 11]));
-    let harmless: Vec<_> = report
-        .harmless
-        .iter()
-        .map(|remark| (remark.example.line, remark.count))
-        .collect();
+    let harmless: Vec<_> =
+        report.harmless.iter().map(|remark| (remark.example.line, remark.count)).collect();
     assert_eq!(harmless, [(13, 2)]);
 }
 

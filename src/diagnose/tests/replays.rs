@@ -52,10 +52,7 @@ fn text(messages: &[Message]) -> String {
     for message in messages {
         let (english, chinese) = (message.text(), message.text_in(Locale::Chinese));
         assert_ne!(english, chinese);
-        assert!(
-            !english.contains("{$") && !chinese.contains("{$"),
-            "{english}"
-        );
+        assert!(!english.contains("{$") && !chinese.contains("{$"), "{english}");
     }
     let texts: Vec<_> = messages.iter().map(Message::text).collect();
     texts.join(" ")
@@ -65,10 +62,7 @@ fn text(messages: &[Message]) -> String {
 fn every_cause_is_reproduced_and_its_fix_helps() {
     let (mut report, mut failures) = (String::new(), Vec::new());
     for (cause, facts) in incidents() {
-        let detail = facts
-            .detail
-            .map(|detail| format!(", {detail:?}"))
-            .unwrap_or_default();
+        let detail = facts.detail.map(|detail| format!(", {detail:?}")).unwrap_or_default();
         let name = format!(
             "{}{detail}: {:?}, {:?}",
             cause.id(),
@@ -119,18 +113,11 @@ fn a_replay_asserts_its_symptom_and_fails_without_the_fault() {
         let Ok(replay) = replay(cause, &facts) else {
             continue;
         };
-        let assertion = replay.scenario["steps"]
-            .as_array()
-            .unwrap()
-            .last()
-            .unwrap()
-            .clone();
+        let assertion = replay.scenario["steps"].as_array().unwrap().last().unwrap().clone();
         // Without the fault: the run whose fix removes it, or else only the steps before it.
         let resolved = replay.fixed.as_ref().filter(|fixed| fixed.resolved);
         tally.count(if resolved.is_some() { FIXED } else { CUT });
-        let mut file = resolved
-            .map_or(&replay.scenario, |fixed| &fixed.scenario)
-            .clone();
+        let mut file = resolved.map_or(&replay.scenario, |fixed| &fixed.scenario).clone();
         let steps = file["steps"].as_array_mut().unwrap();
         steps.pop();
         steps.retain(|step| {
@@ -147,11 +134,7 @@ fn a_replay_asserts_its_symptom_and_fails_without_the_fault() {
 #[test]
 fn the_symptom_is_called_gone_only_if_the_log_sizes_the_fault() {
     let is_gone = |duration_ms| {
-        let facts = Facts {
-            max_poll_interval_ms: Some(30_000),
-            duration_ms,
-            ..Facts::default()
-        };
+        let facts = Facts { max_poll_interval_ms: Some(30_000), duration_ms, ..Facts::default() };
         text(&replay(Cause::PollTimeout, &facts).unwrap().summary()).contains("The symptom is gone")
     };
     assert_eq!([is_gone(Some(40_000)), is_gone(None)], [true, false]);
@@ -189,14 +172,7 @@ fn short_timeouts_small_groups_and_static_members_are_reproduced() {
 #[test]
 fn a_replay_says_where_it_differs_from_the_facts() {
     let cases = [
-        (
-            Cause::GroupFull,
-            Facts {
-                is_inferred: true,
-                ..Facts::default()
-            },
-            "only illustrates",
-        ),
+        (Cause::GroupFull, Facts { is_inferred: true, ..Facts::default() }, "only illustrates"),
         (
             Cause::PollTimeout,
             Facts {
@@ -208,26 +184,17 @@ fn a_replay_says_where_it_differs_from_the_facts() {
         ),
         (
             Cause::CoordinatorMoved,
-            Facts {
-                errors: vec!["UNKNOWN_MEMBER_ID".into()],
-                ..Facts::default()
-            },
+            Facts { errors: vec!["UNKNOWN_MEMBER_ID".into()], ..Facts::default() },
             "no consumer gets `UNKNOWN_MEMBER_ID`",
         ),
         (
             Cause::CoordinatorMoved,
-            Facts {
-                rebalanced: Some(true),
-                ..Facts::default()
-            },
+            Facts { rebalanced: Some(true), ..Facts::default() },
             "does not rebalance",
         ),
         (
             Cause::SessionTimeout,
-            Facts {
-                rebalanced: Some(false),
-                ..Facts::default()
-            },
+            Facts { rebalanced: Some(false), ..Facts::default() },
             "also rebalances",
         ),
     ];
@@ -257,15 +224,9 @@ fn known_values_are_used_and_the_others_are_listed_as_assumptions() {
         Not from the input: `session.timeout.ms=45000, heartbeat.interval.ms=3000`. \
         The group is scaled from 200 to 12 consumers."
     );
-    assert_eq!(
-        replay.fixed.unwrap().scenario["steps"][0]["maxPollIntervalMs"],
-        40_000
-    );
+    assert_eq!(replay.fixed.unwrap().scenario["steps"][0]["maxPollIntervalMs"], 40_000);
     let advice = text(&advice(Cause::PollTimeout, &facts));
-    assert!(
-        advice.ends_with("`max.poll.interval.ms=40000`."),
-        "{advice}"
-    );
+    assert!(advice.ends_with("`max.poll.interval.ms=40000`."), "{advice}");
 }
 
 #[test]
@@ -282,41 +243,23 @@ fn advice_names_only_settings_that_the_client_has() {
             (ClientLibrary::Aiokafka, "`session.timeout.ms`"),
             (ClientLibrary::ConnectWorker, "Lower `max.poll.records`"),
         ] {
-            let advice = text(&advice(
-                cause,
-                &Facts {
-                    client: Some(client),
-                    ..facts.clone()
-                },
-            ));
-            assert!(
-                !advice.is_empty() && !advice.contains("``"),
-                "{cause:?} {facts:?}"
-            );
-            assert!(
-                facts.detail.is_some() || !advice.contains(foreign),
-                "{advice}"
-            );
+            let advice = text(&advice(cause, &Facts { client: Some(client), ..facts.clone() }));
+            assert!(!advice.is_empty() && !advice.contains("``"), "{cause:?} {facts:?}");
+            assert!(facts.detail.is_some() || !advice.contains(foreign), "{advice}");
         }
     }
 }
 
 #[test]
 fn advice_does_not_go_beyond_the_facts() {
-    let hours = Facts {
-        duration_ms: Some(7_200_000),
-        ..Facts::default()
-    };
+    let hours = Facts { duration_ms: Some(7_200_000), ..Facts::default() };
     let stall = text(&advice(Cause::PollTimeout, &hours));
     assert!(
         stall.contains("does not show which client") && !stall.contains("Suggested"),
         "{stall}"
     );
     for detail in [Detail::MissingOffsetsTopic, Detail::WriteRejected] {
-        let facts = Facts {
-            detail: Some(detail),
-            ..Facts::default()
-        };
+        let facts = Facts { detail: Some(detail), ..Facts::default() };
         assert!(
             !text(&advice(Cause::CoordinatorUnavailable, &facts)).contains("Start the brokers")
         );
@@ -327,10 +270,7 @@ fn advice_does_not_go_beyond_the_facts() {
 fn a_value_is_given_only_if_the_facts_determine_it() {
     const DAY_MS: u64 = 86_400_000;
     let facts = |change: fn(&mut Facts)| {
-        let mut facts = Facts {
-            client: Some(ClientLibrary::Java),
-            ..Facts::default()
-        };
+        let mut facts = Facts { client: Some(ClientLibrary::Java), ..Facts::default() };
         change(&mut facts);
         facts
     };
@@ -354,10 +294,7 @@ fn a_value_is_given_only_if_the_facts_determine_it() {
         (Cause::GroupFull, facts(|f| f.members = Some(4)), None),
     ];
     for (cause, facts, expected) in cases {
-        for messages in [
-            advice(cause, &facts),
-            replay(cause, &facts).unwrap().summary(),
-        ] {
+        for messages in [advice(cause, &facts), replay(cause, &facts).unwrap().summary()] {
             let text = text(&messages);
             let found = value.captures(&text).map(|found| found[1].to_owned());
             assert_eq!(found.as_deref(), expected, "{text}");
@@ -375,12 +312,8 @@ fn unusual_names_are_replayed_and_stay_text_in_commands() {
         ("", "\"\""),
     ] {
         let name = Some(name.to_owned());
-        let facts = Facts {
-            group: name.clone(),
-            member: name.clone(),
-            topic: name,
-            ..Facts::default()
-        };
+        let facts =
+            Facts { group: name.clone(), member: name.clone(), topic: name, ..Facts::default() };
         assert!(replay(Cause::GroupFull, &facts).unwrap().reproduced);
         assert!(text(&advice(Cause::OffsetsExpired, &facts)).contains(&format!("--group={word} ")));
     }

@@ -36,11 +36,7 @@ fn deployment(random: &mut Random) -> Vec<Life> {
     for old in 0..replicas {
         let first = now + between(random, 5, 100);
         now = first + between(random, 1, 30);
-        let (start, stop) = if is_start_first {
-            (first, now)
-        } else {
-            (now, first)
-        };
+        let (start, stop) = if is_start_first { (first, now) } else { (now, first) };
         lives[old].1 = Some(stop);
         lives.push((start, None));
     }
@@ -50,9 +46,7 @@ fn deployment(random: &mut Random) -> Vec<Life> {
 /// A log for each process, one log with the pods' prefixes, one without them, and the coordinator's log.
 fn forms(lives: &[Life]) -> [Vec<String>; 4] {
     let changes = lives.iter().enumerate().flat_map(|(pod, (start, end))| {
-        [(*start, pod, true)]
-            .into_iter()
-            .chain(end.map(|end| (end, pod, false)))
+        [(*start, pod, true)].into_iter().chain(end.map(|end| (end, pod, false)))
     });
     let mut changes = Vec::from_iter(changes);
     changes.sort_unstable();
@@ -60,12 +54,8 @@ fn forms(lives: &[Life]) -> [Vec<String>; 4] {
     let [mut prefixed, mut merged, mut coordinator] = [const { String::new() }; 3];
     let mut members = Vec::new();
     for (generation, (at, pod, is_join)) in (1..).zip(changes) {
-        let head = format!(
-            "2026-03-09 {:02}:{:02}:{:02},000 INFO",
-            at / 3600,
-            at / 60 % 60,
-            at % 60
-        );
+        let head =
+            format!("2026-03-09 {:02}:{:02}:{:02},000 INFO", at / 3600, at / 60 % 60, at % 60);
         let mut log = |pod: usize, message: &str| {
             let line = format!("{head} [Consumer clientId=c, groupId=g] {message}\n");
             prefixed += &format!("[pod/shop-{pod}/shop] {line}");
@@ -109,11 +99,7 @@ fn check(schedule: fn(&mut Random) -> Vec<Life>, expected: &str) {
     every_seed(60, |seed, _| {
         for logs in forms(&schedule(&mut Random::new(seed))) {
             let found = outline(&diagnose(&logs));
-            assert!(
-                found.starts_with(expected),
-                "{found}\n{}",
-                logs.join("--\n")
-            );
+            assert!(found.starts_with(expected), "{found}\n{}", logs.join("--\n"));
         }
     });
 }
@@ -133,14 +119,9 @@ fn a_process_that_is_killed_again_and_again_is_not_healthy() {
     every_seed(60, |seed, _| {
         let lives = restart_loop(&mut Random::new(seed));
         let [_, _, merged, _] = forms(&lives);
-        let lines = merged[0]
-            .lines()
-            .filter(|line| !line.contains("LeaveGroup"));
+        let lines = merged[0].lines().filter(|line| !line.contains("LeaveGroup"));
         let found = outline(&diagnose(&[Vec::from_iter(lines).join("\n")]));
-        assert!(
-            found.starts_with("Inconclusive; unexplained-restarts"),
-            "{found}"
-        );
+        assert!(found.starts_with("Inconclusive; unexplained-restarts"), "{found}");
     });
 }
 
@@ -159,10 +140,7 @@ fn consumers_that_keep_asking_for_a_member_id_do_not_excuse_each_other() {
             }
         }
     }
-    assert_eq!(
-        outline(&diagnose(&[log])),
-        "Inconclusive; unexplained-storm"
-    );
+    assert_eq!(outline(&diagnose(&[log])), "Inconclusive; unexplained-storm");
 }
 
 #[test]

@@ -41,11 +41,8 @@ fn sessions_that_expire_together_get_a_note() {
     let line = |time: &str, group: &str| {
         format!("{time} Member m in group {group} has failed, removing it from the group")
     };
-    let notes = ["09:00:01", "09:00:30"].map(|time| {
-        diagnose(&[line("09:00:00", "a"), line(time, "b")])
-            .notes
-            .len()
-    });
+    let notes = ["09:00:01", "09:00:30"]
+        .map(|time| diagnose(&[line("09:00:00", "a"), line(time, "b")]).notes.len());
     assert_eq!(notes, [1, 0]);
 }
 
@@ -54,11 +51,7 @@ fn the_trace_has_the_cause_of_each_line_that_shows_it_or_follows_from_it() {
     let trace = inputs(&[super::sample("01")]).trace();
     for line in &trace {
         let is_explained = matches!(line.role, Role::Cause | Role::Consequence);
-        assert_eq!(
-            line.cause,
-            is_explained.then_some(Cause::PollTimeout),
-            "{line:?}"
-        );
+        assert_eq!(line.cause, is_explained.then_some(Cause::PollTimeout), "{line:?}");
     }
     assert!(trace.iter().any(|line| line.role == Role::Consequence));
 }

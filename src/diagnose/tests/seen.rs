@@ -17,9 +17,7 @@ fn rows(report: &Investigation) -> Vec<(String, String)> {
 }
 
 fn last_assignment(lines: &[&str]) -> String {
-    let lines = lines
-        .iter()
-        .map(|line| format!("09:00:00 {CONSUMER} {line}\n"));
+    let lines = lines.iter().map(|line| format!("09:00:00 {CONSUMER} {line}\n"));
     rows(&investigate(&[String::from_iter(lines)])).remove(1).1
 }
 
@@ -43,31 +41,18 @@ fn the_answer_has_the_time_span_the_rebalances_and_idle_consumers_first() {
         "No known fault from 2026-03-04 09:00:00 to 09:05:00"
     );
     assert_eq!(
-        Vec::from_iter(
-            rows(&report)
-                .iter()
-                .map(|(label, value)| format!("{label}: {value}"))
-        ),
-        [
-            "Rebalances: 2",
-            "Last assignment of b: no partitions",
-            "Last assignment of a: t [0, 1]"
-        ]
+        Vec::from_iter(rows(&report).iter().map(|(label, value)| format!("{label}: {value}"))),
+        ["Rebalances: 2", "Last assignment of b: no partitions", "Last assignment of a: t [0, 1]"]
     );
     let redacted = inputs(&files).investigate(Options { redact: true });
     let (label, value) = rows(&redacted).remove(2);
-    assert!(
-        label.contains("of member-") && value.starts_with("topic-"),
-        "{label}: {value}"
-    );
+    assert!(label.contains("of member-") && value.starts_with("topic-"), "{label}: {value}");
 }
 
 #[test]
 fn an_assignment_that_the_lines_show_only_in_part_is_not_taken_for_empty_or_whole() {
-    let (none, one) = (
-        "Adding newly assigned partitions: []",
-        "Adding newly assigned partitions: t-1",
-    );
+    let (none, one) =
+        ("Adding newly assigned partitions: []", "Adding newly assigned partitions: t-1");
     let whole = "Setting newly assigned partitions [t-0, t-2]";
     assert_eq!(last_assignment(&[none]), "not shown by these lines");
     assert_eq!(
@@ -92,11 +77,7 @@ fn recorded_java_consumers_end_with_the_assignment_that_they_state() {
     let size = Regex::new(r"^(\d+) partitions$").unwrap();
     let (mut checked, mut wrong) = (0, Vec::new());
     let runs = children(&tests().join("cases/logs/healthy/development"));
-    for path in runs
-        .iter()
-        .map(|run| run.join("instance-1.log.gz"))
-        .filter(|path| path.exists())
-    {
+    for path in runs.iter().map(|run| run.join("instance-1.log.gz")).filter(|path| path.exists()) {
         let text = std::io::read_to_string(flate2::read::GzDecoder::new(
             &std::fs::read(&path).unwrap()[..],
         ))
@@ -111,10 +92,7 @@ fn recorded_java_consumers_end_with_the_assignment_that_they_state() {
         }
         let report = investigate(&[&text]);
         let shown = BTreeMap::from_iter(rows(&report));
-        for (client, count) in last
-            .into_iter()
-            .filter(|_| report.status == Status::Healthy)
-        {
+        for (client, count) in last.into_iter().filter(|_| report.status == Status::Healthy) {
             let value = shown.get(&format!("Last assignment of {client}"));
             let value = value.map(|value| value.trim_end_matches(", until it left"));
             let found = value.map(|value| match size.captures(value) {
@@ -152,10 +130,7 @@ fn each_client_s_list_is_read() {
             r#"{"level":"INFO","logger":"kafkajs","message":"[ConsumerGroup] Consumer has joined the group","groupId":"g","memberAssignment":{"a":"0,1"}}"#,
             "not shown by these lines",
         ),
-        (
-            "% Group g rebalanced (memberid m): assigned: a [0], a [1]",
-            "a [0, 1]",
-        ),
+        ("% Group g rebalanced (memberid m): assigned: a [0], a [1]", "a [0, 1]"),
     ] {
         assert_eq!(rows(&investigate(&[line]))[1].1, expected, "{line}");
     }
@@ -171,10 +146,7 @@ fn a_leave_and_a_start_above_0_without_an_offset_are_shown() {
     let report = investigate(&[super::case("on-call/added-b.log")]);
     assert_eq!(rows(&report)[1].1, "invoices [4] at offset 98");
     let report = investigate(&[super::case("on-call/added-a.log")]);
-    assert_eq!(
-        rows(&report)[1].0,
-        "Last of 4 starts without a committed offset"
-    );
+    assert_eq!(rows(&report)[1].0, "Last of 4 starts without a committed offset");
 }
 
 #[test]
@@ -182,13 +154,8 @@ fn the_marked_lines_of_one_cause_have_titles_of_their_own() {
     let mut inputs = orrery_diagnose::Inputs::default();
     inputs.add("billing.log", &super::case("on-call/billing.log"));
     let found = inputs.investigate_for_figures();
-    let titles = Vec::from_iter(
-        found
-            .activity(0)
-            .evidence
-            .iter()
-            .map(|(_, title, _)| title.text()),
-    );
+    let titles =
+        Vec::from_iter(found.activity(0).evidence.iter().map(|(_, title, _)| title.text()));
     assert_eq!(
         titles,
         [

@@ -45,9 +45,6 @@ fn secrets_reach_no_output() {
     );
     for locale in [Locale::English, Locale::Chinese] {
         let output = format!("{report:?} {}", super::investigate(&files).markdown(locale));
-        assert!(
-            !output.contains("hunter2") && !output.contains("{$"),
-            "{output}"
-        );
+        assert!(!output.contains("hunter2") && !output.contains("{$"), "{output}");
     }
 }

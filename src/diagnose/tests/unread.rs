@@ -16,10 +16,7 @@ fn assert_problem(bytes: &[u8], expected: &str) {
     let report = beside_healthy("other", bytes);
     let problems = report.files.iter().filter_map(|file| file.problem.as_ref());
     let problems: Vec<_> = problems.map(|problem| problem.key.id).collect();
-    assert_eq!(
-        (report.status, problems),
-        (Status::Inconclusive, vec![expected])
-    );
+    assert_eq!((report.status, problems), (Status::Inconclusive, vec![expected]));
 }
 
 fn tar(files: &[(&str, &[u8])]) -> Vec<u8> {
@@ -45,10 +42,7 @@ fn a_file_that_was_not_read_is_named_with_the_reason() {
     assert_problem(&gzip(BINARY), "file-binary");
     assert_problem(&gzip(&gzip(&gzip(b"x"))), "file-archive-limit");
     assert_problem(&whole[..whole.len() - 1024], "file-damaged");
-    assert_problem(
-        &[vec![0xff, 0xfe], reencoded.collect()].concat(),
-        "input-reencoded",
-    );
+    assert_problem(&[vec![0xff, 0xfe], reencoded.collect()].concat(), "input-reencoded");
 }
 
 #[test]
@@ -59,17 +53,9 @@ fn partition_files_and_desktop_metadata_raise_no_doubt() {
         "logs/._app.log",
         "logs/.DS_Store",
     ] {
-        assert_eq!(
-            beside_healthy(name, BINARY).status,
-            Status::Healthy,
-            "{name}"
-        );
+        assert_eq!(beside_healthy(name, BINARY).status, Status::Healthy, "{name}");
         let packed = tar(&[(name, BINARY)]);
-        assert_eq!(
-            beside_healthy("all.tar", &packed).status,
-            Status::Healthy,
-            "{name}"
-        );
+        assert_eq!(beside_healthy("all.tar", &packed).status, Status::Healthy, "{name}");
     }
 }
 
@@ -95,10 +81,7 @@ const POLL: &str =
 
 /// The text as it is, with kubectl's prefix, and as one JSON record.
 fn after_join(text: &str) -> [Report; 3] {
-    let prefixed: Vec<_> = text
-        .lines()
-        .map(|line| format!("[pod/a/b] {line}"))
-        .collect();
+    let prefixed: Vec<_> = text.lines().map(|line| format!("[pod/a/b] {line}")).collect();
     let record = serde_json::json!({"stack_trace": text}).to_string();
     [text.to_owned(), prefixed.join("\n"), record]
         .map(|text| diagnose(&[format!("{JOINED}\n{text}")]))
@@ -172,14 +155,8 @@ fn an_invalid_byte_counts_in_a_name_and_not_in_the_applications_words() {
     let legacy = case("safe/input/legacy.log");
     assert_problem(&legacy, "file-encoding");
     assert!(diagnose(&[legacy]).groups.is_empty());
-    assert_problem(
-        b"group.id=m\xfcller\nmax.poll.interval.ms=300000\n",
-        "file-encoding",
-    );
-    assert_problem(
-        b"ConsumerConfig values:\n\tgroup.id = m\xfcller\n",
-        "file-encoding",
-    );
+    assert_problem(b"group.id=m\xfcller\nmax.poll.interval.ms=300000\n", "file-encoding");
+    assert_problem(b"ConsumerConfig values:\n\tgroup.id = m\xfcller\n", "file-encoding");
     let table = case("safe/input/lagging.txt");
     let row = b"m\xfcller pots 0 1 1 0 - - -\n";
     assert_problem(&[&table[..], row].concat(), "file-encoding");

@@ -39,21 +39,13 @@ fn the_confirmation_fits_the_variant() {
     );
     let malformed = r#"09:00:00 ERROR kafkajs [Connection] Response Metadata: The value of "offset" is out of range"#;
     for (log, words) in [
-        (
-            &*(stale("09:00:00") + &stale("09:10:00")),
-            "--group g` twice",
-        ),
+        (&*(stale("09:00:00") + &stale("09:10:00")), "--group g` twice"),
         (&blocked, "revocation listener"),
         ("We get TOPIC_AUTHORIZATION_FAILED", "--list --topic"),
         (malformed, "kafka-broker-api-versions.sh"),
     ] {
         assert!(
-            diagnose(&[log]).diagnoses[0]
-                .fetch
-                .as_ref()
-                .unwrap()
-                .text()
-                .contains(words),
+            diagnose(&[log]).diagnoses[0].fetch.as_ref().unwrap().text().contains(words),
             "{log}"
         );
     }
@@ -69,16 +61,10 @@ fn the_acl_command_names_the_topic_if_there_is_one_that_needs_no_quotes() {
         (refusal("orders") + &refusal("refunds"), unknown),
         (refusal("orders, refunds"), unknown),
         (refusal("$(date)"), unknown),
-        (
-            refusal("orders").replace(CONTEXT, "Could not send:"),
-            unknown,
-        ),
+        (refusal("orders").replace(CONTEXT, "Could not send:"), unknown),
     ] {
         let advice = super::advice(&log).join(" ");
-        assert!(
-            advice.contains(&format!("Read --topic {topic}`")),
-            "{advice}"
-        );
+        assert!(advice.contains(&format!("Read --topic {topic}`")), "{advice}");
     }
 }
 

@@ -62,16 +62,12 @@ fn statements() -> Vec<Statement> {
 /// A value that stands directly before the first word is the program's context.
 fn own_words(format: &str) -> &str {
     let rest = format.strip_prefix("{}");
-    rest.filter(|rest| rest.starts_with(char::is_uppercase))
-        .unwrap_or(format)
+    rest.filter(|rest| rest.starts_with(char::is_uppercase)).unwrap_or(format)
 }
 
 impl Statement {
     fn line(&self) -> String {
-        format!(
-            "2026-03-09 09:00:05,000 {} {} {}",
-            self.level, self.origin, self.message
-        )
+        format!("2026-03-09 09:00:05,000 {} {} {}", self.level, self.origin, self.message)
     }
 }
 
@@ -82,10 +78,7 @@ fn redacted(line: &str) -> Report {
 /// The rows that a report has matched: a redacted one quotes only their words.
 fn matched(report: &Report) -> (u64, Vec<&str>) {
     let unknown = report.files[0].unknown + report.unknown_lines.len() as u64;
-    (
-        unknown,
-        Vec::from_iter(report.timeline.iter().map(|entry| &*entry.line.text)),
-    )
+    (unknown, Vec::from_iter(report.timeline.iter().map(|entry| &*entry.line.text)))
 }
 
 fn joined(time: &str, client: &str) -> String {
@@ -99,33 +92,19 @@ fn every_listed_statement_is_classified() {
     let unknown = statements().into_iter().filter(|statement| {
         let report = redacted(&statement.line());
         let (unknown, rows) = matched(&report);
-        unknown > 0
-            || rows
-                .iter()
-                .any(|row| ["WARN …", "ERROR …", "…Exception…"].contains(row))
+        unknown > 0 || rows.iter().any(|row| ["WARN …", "ERROR …", "…Exception…"].contains(row))
     });
-    let named = unknown.map(|own| {
-        format!(
-            "{} {} {}: {}",
-            own.program, own.origin, own.level, own.format
-        )
-    });
+    let named =
+        unknown.map(|own| format!("{} {} {}: {}", own.program, own.origin, own.level, own.format));
     assert_none(&Vec::from_iter(named));
 }
 
 #[test]
 fn the_layout_does_not_change_the_class() {
     let mut wrong = Vec::new();
-    let of_jvm = statements()
-        .into_iter()
-        .filter(|own| own.origin.starts_with("org."));
+    let of_jvm = statements().into_iter().filter(|own| own.origin.starts_with("org."));
     for (index, statement) in of_jvm.enumerate() {
-        let Statement {
-            origin,
-            level,
-            message,
-            ..
-        } = &statement;
+        let Statement { origin, level, message, .. } = &statement;
         let spring = format!(
             "2026-03-09T09:00:05.000Z {level:>5} 81 --- [shop] [ntainer#0-0-C-1] {origin} : {message}"
         );
@@ -162,9 +141,8 @@ fn a_quoted_statement_does_not_pass_for_a_normal_one() {
         "Gave up before \"",
     ];
     let mut wrong = Vec::new();
-    let of_consumer = statements()
-        .into_iter()
-        .filter(|own| own.program == "java" && own.level == "INFO");
+    let of_consumer =
+        statements().into_iter().filter(|own| own.program == "java" && own.level == "INFO");
     for (statement, quote) in of_consumer.zip(quotes.iter().cycle()) {
         let quoted = statement.format.replace("{}", "7");
         let line = format!("2026-03-09 09:00:05,000 INFO {CONTEXT} {quote}{quoted}");
@@ -185,16 +163,10 @@ fn context_and_join(program: &str) -> (&'static str, &'static str) {
         }
         "librdkafka" => ("[thrd:main]:", "SyncGroup response: Success"),
         "kafkajs" => ("09:00:00 kafkajs", "Consumer has joined the group"),
-        "python" => (
-            "09:00:00 aiokafka.conn",
-            "Successfully joined group 7 with generation 3",
-        ),
+        "python" => ("09:00:00 aiokafka.conn", "Successfully joined group 7 with generation 3"),
         "sarama" => ("[Sarama]", "consumer/broker/1 added subscription to t/0"),
         "franz-go" => ("09:00:00 kgo-1", "new group session begun; group: 7"),
-        "kafka-go" => (
-            "kafka reader:",
-            "Joined group 7 as member m in generation 3",
-        ),
+        "kafka-go" => ("kafka reader:", "Joined group 7 as member m in generation 3"),
         "kafka" => ("[GroupCoordinator 1]:", "Stabilized group 7 generation 3"),
         _ => ("", ""),
     }
@@ -214,13 +186,9 @@ impl Row {
         let rows = table
             .lines()
             .filter_map(|row| row.strip_prefix(&format!("{class}\t"))?.split_once('\t'));
-        let rows = Vec::from_iter(rows.map(|(origin, words)| {
-            Self {
-                program: origin.split(' ').next().unwrap().to_owned(),
-                words: value
-                    .replace_all(words.trim_matches(['…', '$']), "7")
-                    .into_owned(),
-            }
+        let rows = Vec::from_iter(rows.map(|(origin, words)| Self {
+            program: origin.split(' ').next().unwrap().to_owned(),
+            words: value.replace_all(words.trim_matches(['…', '$']), "7").into_owned(),
         }));
         assert!(rows.len() > 100);
         rows
@@ -251,19 +219,10 @@ fn a_transient_failure_is_harmless_only_if_the_same_consumer_recovers() {
         // A broker's failure ends when any broker shows the group working.
         let mut cases = vec![
             (vec![failure.clone() + &recovery], true),
-            (
-                vec![failure.clone(), recovery.clone()],
-                row.program == "kafka",
-            ),
+            (vec![failure.clone(), recovery.clone()], row.program == "kafka"),
             (vec![failure.clone() + &row.join("09:30:00")], false),
-            (
-                vec![failure.clone() + "2026-03-09 09:30:00,000 INFO GET /health"],
-                false,
-            ),
-            (
-                vec![failure.clone() + &repeats + &row.join("09:03:05")],
-                false,
-            ),
+            (vec![failure.clone() + "2026-03-09 09:30:00,000 INFO GET /health"], false),
+            (vec![failure.clone() + &repeats + &row.join("09:03:05")], false),
         ];
         if recovery.contains(CONTEXT) {
             cases.push((vec![failure + &joined("09:01:05", "d")], false));
@@ -285,9 +244,7 @@ fn no_symptom_leaves_a_log_healthy() {
         assert_eq!(diagnose(&joins).status, Status::Healthy, "{}", row.program);
         joins.join(&row.line("09:01:00", "INFO"))
     });
-    assert_none(&Vec::from_iter(
-        logs.filter(|log| diagnose(&[log]).status == Status::Healthy),
-    ));
+    assert_none(&Vec::from_iter(logs.filter(|log| diagnose(&[log]).status == Status::Healthy)));
 }
 
 #[test]
@@ -312,21 +269,9 @@ fn an_applications_line_is_judged_alike_on_every_thread() {
         ("WARN", own, true),
         ("ERROR", own, false),
         ("ERROR", flink, false),
-        (
-            "WARN",
-            "Reader gave up, OffsetOutOfRangeException at orders-0",
-            false,
-        ),
-        (
-            "WARN",
-            "Could not send order 7: RecordTooLargeException",
-            false,
-        ),
-        (
-            "ERROR",
-            "Could not send order 7: NOT_ENOUGH_REPLICAS",
-            false,
-        ),
+        ("WARN", "Reader gave up, OffsetOutOfRangeException at orders-0", false),
+        ("WARN", "Could not send order 7: RecordTooLargeException", false),
+        ("ERROR", "Could not send order 7: NOT_ENOUGH_REPLICAS", false),
         ("ERROR", "The Kafka consumer has crashed", false),
         ("WARN", "Could not send order 7: KafkaTimeoutError()", false),
     ] {
@@ -339,10 +284,7 @@ fn an_applications_line_is_judged_alike_on_every_thread() {
         });
         for line in lines {
             let report = diagnose(&[format!("{}\n{line}", joined("09:00:00", "c"))]);
-            let is_shown = report
-                .unknown_lines
-                .iter()
-                .any(|remark| remark.example.line == 2);
+            let is_shown = report.unknown_lines.iter().any(|remark| remark.example.line == 2);
             if (report.status == Status::Healthy && is_shown) != is_healthy
                 || !is_healthy && report.status == Status::Healthy
             {
@@ -356,11 +298,7 @@ fn an_applications_line_is_judged_alike_on_every_thread() {
 #[test]
 fn every_row_is_valid_and_none_hides_another() {
     let table = read(&tests().join("../src/input/log/vocabulary.tsv"));
-    let rows = Vec::from_iter(
-        table
-            .lines()
-            .filter(|row| !row.is_empty() && !row.starts_with('#')),
-    );
+    let rows = Vec::from_iter(table.lines().filter(|row| !row.is_empty() && !row.starts_with('#')));
     let own = Vec::from_iter(patterns().iter().filter(|pattern| pattern.error.is_none()));
     assert_eq!(rows.len(), own.len());
     let field = regex::Regex::new(r"\{[a-z]+\}").unwrap();
@@ -376,9 +314,8 @@ fn every_row_is_valid_and_none_hides_another() {
         let text = field.replace_all(pattern.text, "7");
         let report = redacted(&format!("{context} {} ", text.replace('*', " x ")));
         let (unknown, shown) = matched(&report);
-        let is_hidden = shown
-            .iter()
-            .any(|own| pseudonym.replace_all(own, "7") != text.replace('*', "…"));
+        let is_hidden =
+            shown.iter().any(|own| pseudonym.replace_all(own, "7") != text.replace('*', "…"));
         let events = u64::from(!["normal", "occasional"].contains(&class));
         if report.files[0].recognized != events || unknown > 0 || is_hidden {
             wrong.push(format!("{row} {shown:?}"));

@@ -32,12 +32,8 @@ pub(super) fn draw(frame: Frame, track: &Track, scale: &TimeScale, plot: Area, p
         let (x, y) = (scale.x(*at), plot.bottom());
         let text = Text::new(frame.say(label.clone())).bold();
         let width = text.width();
-        let mut places = [
-            x - width / 2,
-            x - MARK_HALF_WIDTH,
-            x + MARK_HALF_WIDTH - width,
-        ]
-        .into_iter();
+        let mut places =
+            [x - width / 2, x - MARK_HALF_WIDTH, x + MARK_HALF_WIDTH - width].into_iter();
         let left = places.find(|left| {
             let is_apart = |other: &Range<i32>| left + width <= other.start || other.end <= *left;
             (0..frame.width - width).contains(left) && taken.iter().all(is_apart)

@@ -69,11 +69,7 @@ fn brackets(track: &Track) -> Vec<Bracket> {
                 };
                 let is_renewed = wait.setting == "session.timeout.ms"
                     && track.intervals.iter().flatten().any(is_assigned);
-                whole(
-                    gap,
-                    Some(wait.setting),
-                    is_renewed || gap.end >= time.end + REBALANCE_MS_MIN,
-                )
+                whole(gap, Some(wait.setting), is_renewed || gap.end >= time.end + REBALANCE_MS_MIN)
             }
             None => Bracket {
                 time,
@@ -134,11 +130,7 @@ fn forms(frame: Frame, bracket: &Bracket) -> impl Iterator<Item = Text> {
             .with("time", vec![time])
             .with("state", if is_stalled { "stalled" } else { "unconsumed" });
         let text = Text::new(frame.say(message.with("cause", cause).with("setting", setting)));
-        text.bold().colour(if is_stalled {
-            Colour::WARNING
-        } else {
-            Colour::ERROR
-        })
+        text.bold().colour(if is_stalled { Colour::WARNING } else { Colour::ERROR })
     })
 }
 
@@ -167,17 +159,14 @@ pub(super) fn draw(
     for (index, (bracket, centre)) in chosen.iter().enumerate() {
         let place = |text: Text, reserves: bool| {
             let later = chosen.iter().skip(index + 1).filter(|_| reserves);
-            let taken = later
-                .map(|(_, x)| (x - RESERVED, x + RESERVED))
-                .chain(labels.iter().copied());
+            let taken =
+                later.map(|(_, x)| (x - RESERVED, x + RESERVED)).chain(labels.iter().copied());
             let (before, after): (Vec<_>, Vec<_>) =
                 taken.partition(|(from, to)| from.midpoint(*to) < *centre);
             let least = before.into_iter().map(|(_, to)| to).fold(PADDING, i32::max);
-            let most = after
-                .into_iter()
-                .map(|(from, _)| from)
-                .fold(frame.width - RIGHT_MARGIN, i32::min)
-                - text.width();
+            let most =
+                after.into_iter().map(|(from, _)| from).fold(frame.width - RIGHT_MARGIN, i32::min)
+                    - text.width();
             let left = (centre - text.width() / 2).min(most).max(least);
             (left <= most
                 && (left - LABEL_REACH..=left + text.width() + LABEL_REACH).contains(centre))
@@ -186,9 +175,8 @@ pub(super) fn draw(
         let mut texts = Vec::from_iter(forms(frame, bracket));
         let bare = texts.pop();
         let named = |reserves| texts.iter().find_map(|text| place(text.clone(), reserves));
-        let Some((left, text)) = named(true)
-            .or_else(|| named(false))
-            .or_else(|| place(bare?, false))
+        let Some((left, text)) =
+            named(true).or_else(|| named(false)).or_else(|| place(bare?, false))
         else {
             continue;
         };

@@ -42,19 +42,9 @@ pub fn draw(frame: Frame, comparison: &DeploymentComparison, has_links: bool) ->
             ..Track::new(frame.say(outcome.title()), ownership, workload)
         }
     };
-    let tracks: Vec<_> = comparison
-        .outcomes
-        .iter()
-        .zip(histories)
-        .map(track)
-        .collect();
-    let restarts = comparison
-        .outcomes
-        .first()
-        .map_or(&[][..], Outcome::restarts);
-    let Chart {
-        mut figure, scale, ..
-    } = Chart::new(frame, &tracks, RESTARTS_HEIGHT, workload);
+    let tracks: Vec<_> = comparison.outcomes.iter().zip(histories).map(track).collect();
+    let restarts = comparison.outcomes.first().map_or(&[][..], Outcome::restarts);
+    let Chart { mut figure, scale, .. } = Chart::new(frame, &tracks, RESTARTS_HEIGHT, workload);
     let colours = rows::colour_order(&tracks);
     let label = Text::new(frame.say(keys::FIGURE_RESTARTS));
     // The pauses differ between the runs. The names are at the times of the first, and each run has its own marks.
@@ -68,12 +58,8 @@ pub fn draw(frame: Frame, comparison: &DeploymentComparison, has_links: bool) ->
             0 => Text::name(&first.old),
             more => Text::name(&format!("{} +{more}", first.old)),
         };
-        let area = Area::new(
-            scale.x(first.stop),
-            TAG_TOP,
-            text.width() + TAG_EXTRA_WIDTH,
-            TAG_HEIGHT,
-        );
+        let area =
+            Area::new(scale.x(first.stop), TAG_TOP, text.width() + TAG_EXTRA_WIDTH, TAG_HEIGHT);
         if area.x >= free && area.right() <= frame.width {
             let colour = colours.iter().position(|id| **id == *first.old);
             figure.add(
@@ -91,24 +77,15 @@ fn measures(outcome: &Outcome, ownership: &Ownership, mean_pause: Message) -> Ve
         return Vec::new();
     }
     let [low, high] = outcome.unconsumed_range();
-    let mut unconsumed = Measure::new(
-        Metric::Unconsumed,
-        keys::FIGURE_UNCONSUMED,
-        outcome.unconsumed_seconds(),
-    );
+    let mut unconsumed =
+        Measure::new(Metric::Unconsumed, keys::FIGURE_UNCONSUMED, outcome.unconsumed_seconds());
     if low < high {
-        let range = Message::new(keys::FIGURE_RANGE)
-            .with("low", low)
-            .with("high", high);
+        let range = Message::new(keys::FIGURE_RANGE).with("low", low).with("high", high);
         unconsumed.label = range.with("total", vec![unconsumed.label]);
     }
     let each = Message::new(keys::FIGURE_PER_PARTITION).with("time", vec![mean_pause]);
     unconsumed.label = each.with("total", vec![unconsumed.label]);
-    let revoked = Measure::new(
-        Metric::RevokedPartitions,
-        keys::FIGURE_REVOKED,
-        outcome.revoked,
-    );
+    let revoked = Measure::new(Metric::RevokedPartitions, keys::FIGURE_REVOKED, outcome.revoked);
     let mut measures = vec![unconsumed, revoked];
     if let Some(count @ 1..) = outcome.repeated_records() {
         measures.push(Measure::new(Metric::Repeated, keys::FIGURE_REPEATED, count));

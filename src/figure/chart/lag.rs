@@ -48,12 +48,7 @@ pub(super) fn draw(
     figure.add(curve.stroke(Colour::OUTLINE, 1).class("lag"));
     figure.add(Shape::rect(Area::new(area.x, area.bottom(), area.width, 1), 0).fill(Colour::HATCH));
     figure.add(name(frame).at(PADDING, area.bottom() - NAME_LIFT));
-    let Some((at, peak)) = lag
-        .samples
-        .iter()
-        .rev()
-        .max_by_key(|(_, backlog)| backlog.lag)
-    else {
+    let Some((at, peak)) = lag.samples.iter().rev().max_by_key(|(_, backlog)| backlog.lag) else {
         return;
     };
     // The lag rises until the next commit, which may come after the end of the run.
@@ -62,27 +57,17 @@ pub(super) fn draw(
         _ => keys::FIGURE_PEAK_LAG,
     };
     let text = Text::new(frame.say(Message::new(key).with("lag", grouped(peak.lag)))).bold();
-    let (x, top, width) = (
-        scale.x(*at),
-        y(peak.lag),
-        text.width() + PEAK_LABEL_EXTRA_WIDTH,
-    );
+    let (x, top, width) = (scale.x(*at), y(peak.lag), text.width() + PEAK_LABEL_EXTRA_WIDTH);
     let is_clear = |left: &i32| {
         let label = *left - BREAK_CLEARANCE..*left + width;
         area.x <= *left
             && left + width <= area.right()
             && (scale.compresses || !scale.gaps(area).any(|gap| label.contains(&gap.x)))
     };
-    let left = [x + LABEL_GAP, x - LABEL_GAP - width]
-        .into_iter()
-        .find(is_clear)
-        .unwrap_or(area.x);
+    let left = [x + LABEL_GAP, x - LABEL_GAP - width].into_iter().find(is_clear).unwrap_or(area.x);
 
     let ground = Area::new(left, area.y, width, PEAK_LABEL_HEIGHT);
     figure.add(Shape::circle((x, top), 2).fill(Colour::INK));
 
-    figure.add(
-        text.at(left + PEAK_LABEL_PADDING, ground.centre_y())
-            .class("peak-lag"),
-    );
+    figure.add(text.at(left + PEAK_LABEL_PADDING, ground.centre_y()).class("peak-lag"));
 }

@@ -101,11 +101,7 @@ impl Track {
         let lag = ownership.lag(workload);
         Self {
             measures: summary::measures(&ownership, &lag),
-            intervals: ownership
-                .rows
-                .iter()
-                .map(|row| ownership.intervals(row))
-                .collect(),
+            intervals: ownership.rows.iter().map(|row| ownership.intervals(row)).collect(),
             title,
             ownership,
             lag,
@@ -133,14 +129,10 @@ impl Track {
 
     /// The group's lag at a time: exact for a small group, and otherwise the latest sample.
     fn lag_at(&self, now: Millis) -> Option<u64> {
-        let (ownership, (_, sample)) = (
-            &self.ownership,
-            self.lag.samples.iter().rfind(|(at, _)| *at <= now)?,
-        );
-        let backlogs = ownership
-            .rows
-            .iter()
-            .map(|row| ownership.backlog(row, self.workload, now).lag);
+        let (ownership, (_, sample)) =
+            (&self.ownership, self.lag.samples.iter().rfind(|(at, _)| *at <= now)?);
+        let backlogs =
+            ownership.rows.iter().map(|row| ownership.backlog(row, self.workload, now).lag);
         let is_exact = ownership.rows.len() <= EXACT_LAG_ROWS_MAX
             && now <= ownership.end
             && ownership.observed.is_none();
@@ -149,10 +141,7 @@ impl Track {
 
     /// The intervals in which a partition's records wait.
     fn gaps(&self) -> impl Iterator<Item = &Interval> {
-        self.intervals
-            .iter()
-            .flatten()
-            .filter(|interval| interval.consumption.is_interrupted())
+        self.intervals.iter().flatten().filter(|interval| interval.consumption.is_interrupted())
     }
 
     /// Whether a partition's records still wait at the end.
@@ -163,36 +152,19 @@ impl Track {
     /// The times in which an owner changes, a partition is harmed, or consumers catch up.
     fn busy(&self) -> impl Iterator<Item = Range<Millis>> {
         let intervals =
-            self.intervals
-                .iter()
-                .flatten()
-                .map(|interval| match interval.consumption {
-                    Consumption::Consumed(_) | Consumption::Deleted => {
-                        interval.start..interval.start
-                    }
-                    _ => interval.start..interval.end,
-                });
-        let revoked = self
-            .ownership
-            .rows
-            .iter()
-            .flat_map(|row| self.ownership.revocations(row));
+            self.intervals.iter().flatten().map(|interval| match interval.consumption {
+                Consumption::Consumed(_) | Consumption::Deleted => interval.start..interval.start,
+                _ => interval.start..interval.end,
+            });
+        let revoked = self.ownership.rows.iter().flat_map(|row| self.ownership.revocations(row));
         let samples = &self.lag.samples;
-        let most = samples
-            .iter()
-            .map(|(_, backlog)| backlog.unprocessed)
-            .max()
-            .unwrap_or_default();
+        let most = samples.iter().map(|(_, backlog)| backlog.unprocessed).max().unwrap_or_default();
         let behind = samples.iter().zip(samples.iter().skip(1));
         let behind = behind.filter(move |(one, next)| {
             one.1.unprocessed.max(next.1.unprocessed) > most / NEGLIGIBLE_LAG_DIVISOR
         });
         intervals
-            .chain(
-                revoked
-                    .chain(states::instants(&self.ownership))
-                    .map(|at| at..at),
-            )
+            .chain(revoked.chain(states::instants(&self.ownership)).map(|at| at..at))
             .chain(behind.map(|(one, next)| one.0..next.0))
             .filter(|_| !self.is_abridged)
             .chain(self.kept.clone())
@@ -252,14 +224,8 @@ impl Chart {
         }
         let histories = || tracks.iter().map(|track| &track.ownership);
         let mut scale = TimeScale::new(
-            histories()
-                .map(|history| history.start)
-                .min()
-                .unwrap_or_default()
-                ..histories()
-                    .map(|history| history.end)
-                    .max()
-                    .unwrap_or_default(),
+            histories().map(|history| history.start).min().unwrap_or_default()
+                ..histories().map(|history| history.end).max().unwrap_or_default(),
             (rows::label_width(frame, tracks), frame.width - PADDING),
             tracks.iter().flat_map(Track::busy).collect(),
         );
@@ -273,11 +239,7 @@ impl Chart {
         let lines = ((room / count - HEADING_LINES_RESERVED_HEIGHT) / HEIGHT_PER_HEADING_LINE)
             .clamp(0, HEADING_LINES_MAX);
         let headings = Vec::from_iter(tracks.iter().map(|track| Heading::new(frame, track, lines)));
-        let heading = headings
-            .iter()
-            .map(|heading| heading.height)
-            .max()
-            .unwrap_or_default();
+        let heading = headings.iter().map(|heading| heading.height).max().unwrap_or_default();
         let has_gaps = tracks.iter().any(|track| track.gaps().next().is_some());
         let mut rows = Rows::new(frame, &scale, tracks);
         let partitions = partitions.into_iter().max().unwrap_or_default();
@@ -302,10 +264,7 @@ impl Chart {
             let of_rows = rows.fit(partitions, plot_height - bracket - lag);
             let (mut entries, needed) = rows.key(tracks);
             if of_states > 0 {
-                entries.splice(
-                    needed..needed,
-                    states::key(frame, histories().map(|one| &**one)),
-                );
+                entries.splice(needed..needed, states::key(frame, histories().map(|one| &**one)));
             }
             let needed = warnings.iter().chain(entries.iter().take(needed));
             let key = key::below(
@@ -314,20 +273,13 @@ impl Chart {
                 key_height.max(key::below(needed, whole, room / 3).area.height),
             );
             if key.area.y >= bottom {
-                break (
-                    key,
-                    [bracket, of_rows, of_states, plot_height - bracket - of_rows],
-                );
+                break (key, [bracket, of_rows, of_states, plot_height - bracket - of_rows]);
             }
             bottom = key.area.y;
         };
         let (mut figure, mut plots) = (Figure::new(Subject::Picture, whole), Vec::new());
         figure.add(Shape::panel(whole));
-        let peak = tracks
-            .iter()
-            .map(|track| track.lag.peak())
-            .max()
-            .unwrap_or_default();
+        let peak = tracks.iter().map(|track| track.lag.peak()).max().unwrap_or_default();
         for (index, (track, track_heading)) in tracks.iter().zip(headings).enumerate() {
             track_heading.draw(frame, track.has_link.then_some(index), top, &mut figure);
             let area = Area::new(
@@ -337,14 +289,7 @@ impl Chart {
                 of_rows + of_states + of_lag,
             );
             let mut part = Figure::new(Subject::Plot(scale.time.start, scale.time.end), area);
-            rows.draw(
-                track,
-                Area {
-                    height: of_rows,
-                    ..area
-                },
-                &mut part,
-            );
+            rows.draw(track, Area { height: of_rows, ..area }, &mut part);
             if bracket > 0 {
                 brackets::draw(frame, track, &scale, area.y, &mut part);
             }
@@ -373,13 +318,7 @@ impl Chart {
         if !key.parts.is_empty() {
             figure.parts.push(key);
         }
-        Self {
-            labels: timeline::labels(&figure),
-            figure,
-            scale,
-            plots,
-            has_states: of_states > 0,
-        }
+        Self { labels: timeline::labels(&figure), figure, scale, plots, has_states: of_states > 0 }
     }
 
     /// The time axis.
@@ -397,8 +336,7 @@ impl Chart {
             return figure;
         }
         for (plot, lag_height, track) in &self.plots {
-            self.scale
-                .draw_playhead(now, *plot, &self.labels, &mut figure);
+            self.scale.draw_playhead(now, *plot, &self.labels, &mut figure);
             if self.has_states {
                 let top = plot.bottom() - lag_height - states::HEIGHT;
                 states::open(&track.ownership, &self.scale, top, now, &mut figure);
@@ -420,9 +358,7 @@ fn warnings_and_notes(
     tracks: &[Track],
     workload: Workload,
 ) -> (Vec<Entry>, Vec<Entry>) {
-    let is_observed = tracks
-        .iter()
-        .any(|track| track.ownership.observed.is_some());
+    let is_observed = tracks.iter().any(|track| track.ownership.observed.is_some());
     let shows = |kind| tracks.iter().any(|track| summary::has(track, kind));
     let explains = !is_observed && tracks.iter().all(|track| track.explains);
     let note = |message: Message| Entry::note(frame.say(message));

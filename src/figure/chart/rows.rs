@@ -87,11 +87,8 @@ const fn owner(interval: &Interval) -> Option<usize> {
 
 /// The consumers of all runs, in the order of their colours.
 pub(super) fn colour_order(tracks: &[Track]) -> Vec<Arc<str>> {
-    let mut all = Vec::from_iter(
-        tracks
-            .iter()
-            .flat_map(|track| track.ownership.consumers.iter().cloned()),
-    );
+    let mut all =
+        Vec::from_iter(tracks.iter().flat_map(|track| track.ownership.consumers.iter().cloned()));
     crate::group::sort_for_colours(&mut all);
     all
 }
@@ -111,24 +108,15 @@ pub(super) fn label_width(frame: Frame, tracks: &[Track]) -> i32 {
     let longest = rows.max_by_key(|row| (row.partition.topic.len(), row.partition.partition));
     let is_narrow = frame.width < NARROW_WIDTH;
     let least = lag::name(frame).width() + if is_narrow { 0 } else { LAG_VALUE_WIDTH };
-    let range = |row: &Row| {
-        Text::new(format!(
-            "{}–{}",
-            label(frame, row).plain(),
-            row.partition.partition
-        ))
-    };
+    let range =
+        |row: &Row| Text::new(format!("{}–{}", label(frame, row).plain(), row.partition.partition));
     let width = longest.map_or(0, |row| range(row).bold().width() - RANGE_OVERHANG);
     PADDING + width.min(frame.width / 4).max(least) + LABEL_GAP
 }
 
 impl<'s> Rows<'s> {
     pub(super) fn new(frame: Frame, scale: &'s TimeScale, tracks: &'s [Track]) -> Self {
-        let longest = tracks
-            .iter()
-            .flat_map(Track::gaps)
-            .map(|gap| gap.end - gap.start)
-            .max();
+        let longest = tracks.iter().flat_map(Track::gaps).map(|gap| gap.end - gap.start).max();
         let is_crowded =
             |track: &Track| track.intervals.iter().map(Vec::len).sum::<usize>() > INTERVALS_MAX;
         Self {
@@ -169,10 +157,7 @@ impl<'s> Rows<'s> {
     }
 
     fn colour(&self, id: &str) -> usize {
-        self.consumers
-            .iter()
-            .position(|consumer| **consumer == *id)
-            .unwrap_or_default()
+        self.consumers.iter().position(|consumer| **consumer == *id).unwrap_or_default()
     }
 
     /// The names in a row and their places: one after each change of owner, where it fits.
@@ -202,9 +187,7 @@ impl<'s> Rows<'s> {
         let text = |message: Message| Text::new(self.frame.say(message));
         let mut entries = Vec::new();
         for (mark, pattern, _) in HARMS.into_iter().rev() {
-            let mut intervals = tracks
-                .iter()
-                .flat_map(|track| track.intervals.iter().flatten());
+            let mut intervals = tracks.iter().flat_map(|track| track.intervals.iter().flatten());
             if intervals.any(|interval| harm(interval.consumption) == Some(mark)) {
                 let paint = move |shape: Shape| shape.pattern(pattern);
                 entries.push(Entry::swatch(text(mark.label()), paint));
@@ -229,10 +212,10 @@ impl<'s> Rows<'s> {
         }
         for id in owners.difference(&named) {
             let colour = Colour::owner(self.colour(id));
-            entries.push(Entry::swatch(
-                Text::name(id).fit(self.frame.width * 2 / 3),
-                move |shape| shape.fill(colour),
-            ));
+            entries
+                .push(Entry::swatch(Text::name(id).fit(self.frame.width * 2 / 3), move |shape| {
+                    shape.fill(colour)
+                }));
         }
         let needed = entries.len();
         if has_handover {
@@ -250,26 +233,14 @@ impl<'s> Rows<'s> {
         let height = row_height
             - i32::from(row_height > GAPLESS_ROW_HEIGHT_MAX)
             - i32::from(row_height > THIN_GAP_ROW_HEIGHT_MAX);
-        let longest = track
-            .gaps()
-            .map(|gap| gap.end - gap.start)
-            .max()
-            .unwrap_or_default();
+        let longest = track.gaps().map(|gap| gap.end - gap.start).max().unwrap_or_default();
         let colour = |owner: usize| {
-            Colour::owner(
-                ownership
-                    .consumers
-                    .get(owner)
-                    .map_or(0, |id| self.colour(id)),
-            )
+            Colour::owner(ownership.consumers.get(owner).map_or(0, |id| self.colour(id)))
         };
         let (mut on_top, mut names, mut ticks, mut labels) =
             (Vec::new(), Vec::new(), String::new(), Vec::new());
-        for (index, (row, intervals)) in ownership
-            .rows
-            .iter()
-            .zip(track.intervals.iter())
-            .enumerate()
+        for (index, (row, intervals)) in
+            ownership.rows.iter().zip(track.intervals.iter()).enumerate()
         {
             let (y, mut is_hit) = (plot.y + px(index) * row_height, false);
             for interval in intervals {
@@ -280,9 +251,8 @@ impl<'s> Rows<'s> {
                 } else if interval.consumption == Consumption::Starting {
                     figure.add(shape.clone().fill(Colour::SUNKEN));
                 }
-                let Some((mark, pattern, class)) = HARMS
-                    .into_iter()
-                    .find(|(mark, ..)| harm(interval.consumption) == Some(*mark))
+                let Some((mark, pattern, class)) =
+                    HARMS.into_iter().find(|(mark, ..)| harm(interval.consumption) == Some(*mark))
                 else {
                     continue;
                 };
@@ -295,19 +265,13 @@ impl<'s> Rows<'s> {
                     shape.pattern(pattern)
                 };
                 on_top.push(
-                    shape
-                        .opacity(if is_minor { MINOR_GAP_OPACITY } else { 100 })
-                        .class(class),
+                    shape.opacity(if is_minor { MINOR_GAP_OPACITY } else { 100 }).class(class),
                 );
                 is_hit |= interval.consumption.is_interrupted()
                     && 5 * (interval.end - interval.start) >= 4 * longest;
             }
             let is_repeated = index > 0 && track.intervals.get(index - 1) == Some(intervals);
-            for (id, x) in self
-                .names(track, intervals)
-                .into_iter()
-                .filter(|_| !is_repeated)
-            {
+            for (id, x) in self.names(track, intervals).into_iter().filter(|_| !is_repeated) {
                 let text = Text::name(id);
                 // A background keeps the name legible over the dots of a stall and the marks of handovers.
                 let ground = Area::new(
@@ -349,15 +313,12 @@ impl<'s> Rows<'s> {
             }));
         labels.sort_by_key(|chunk| chunk.iter().all(|(is_hit, ..)| !is_hit));
         let mut taken = Vec::new();
-        for ((is_hit, top, first), (_, bottom, last)) in labels
-            .into_iter()
-            .filter_map(|chunk| chunk.first().zip(chunk.last()))
+        for ((is_hit, top, first), (_, bottom, last)) in
+            labels.into_iter().filter_map(|chunk| chunk.first().zip(chunk.last()))
         {
             let (y, mut text) = (top.midpoint(*bottom), label(self.frame, first).dim());
             if y + LABEL_BOTTOM_MARGIN > plot.bottom()
-                || taken
-                    .iter()
-                    .any(|other: &i32| (other - y).abs() < LABELLED_HEIGHT)
+                || taken.iter().any(|other: &i32| (other - y).abs() < LABELLED_HEIGHT)
             {
                 continue;
             }
@@ -378,16 +339,11 @@ impl<'s> Rows<'s> {
             HARMS.map(|(mark, pattern, _)| (pattern, self.count_by_column(track, Some(mark))));
         let peak = most_harmed_at_once(track);
         let most = self.most.get_or_init(|| {
-            self.tracks
-                .iter()
-                .map(|track| self.peak(track))
-                .max()
-                .unwrap_or_default()
+            self.tracks.iter().map(|track| self.peak(track)).max().unwrap_or_default()
         });
         figure.add(Shape::rect(plot, 0).fill(Colour::RAISED));
-        for (pattern, counts) in counts
-            .iter()
-            .filter(|(_, counts)| counts.iter().any(|count| *count > 0))
+        for (pattern, counts) in
+            counts.iter().filter(|(_, counts)| counts.iter().any(|count| *count > 0))
         {
             let mut data = format!("M{} {}", plot.x, plot.bottom());
             for run in counts.chunk_by(u64::eq) {
@@ -397,16 +353,12 @@ impl<'s> Rows<'s> {
                 let _ = write!(data, "V{}h{}", plot.bottom() - height, run.len());
             }
             figure.add(
-                Shape::path(format!("{data}V{}z", plot.bottom()))
-                    .pattern(*pattern)
-                    .class("count"),
+                Shape::path(format!("{data}V{}z", plot.bottom())).pattern(*pattern).class("count"),
             );
         }
         let caption = Message::new(keys::FIGURE_COUNT_PLOT).with("peak", peak);
-        let caption = Text::new(
-            self.frame
-                .say(caption.with("count", u64_of(track.intervals.len()))),
-        );
+        let caption =
+            Text::new(self.frame.say(caption.with("count", u64_of(track.intervals.len()))));
         figure.add(
             caption
                 .dim()
@@ -416,10 +368,7 @@ impl<'s> Rows<'s> {
     }
 
     fn peak(&self, track: &Track) -> u64 {
-        self.count_by_column(track, None)
-            .into_iter()
-            .max()
-            .unwrap_or_default()
+        self.count_by_column(track, None).into_iter().max().unwrap_or_default()
     }
 
     /// Counts the partitions with the harm `mark`, or with any harm, in each column of pixels.
@@ -445,11 +394,8 @@ impl<'s> Rows<'s> {
 
 /// The most partitions that are harmed at one instant. A column of pixels can have more, one after the other.
 fn most_harmed_at_once(track: &Track) -> u64 {
-    let harmed = track
-        .intervals
-        .iter()
-        .flatten()
-        .filter(|interval| harm(interval.consumption).is_some());
+    let harmed =
+        track.intervals.iter().flatten().filter(|interval| harm(interval.consumption).is_some());
     let mut edges =
         Vec::from_iter(harmed.flat_map(|interval| [(interval.start, 1), (interval.end, -1)]));
     edges.sort_unstable();

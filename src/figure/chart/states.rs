@@ -27,9 +27,7 @@ pub(super) fn instants(history: &Ownership) -> impl Iterator<Item = Millis> {
             .chunk_by(|one, next| is_rebalancing(one.1) == is_rebalancing(next.1))
             .flat_map(<[_]>::first)
     };
-    let rebalances = runs()
-        .zip(runs().skip(1))
-        .filter(|(first, _)| is_rebalancing(first.1));
+    let rebalances = runs().zip(runs().skip(1)).filter(|(first, _)| is_rebalancing(first.1));
     rebalances.filter_map(|((start, _), (end, _))| {
         (start == end && history.start <= *start).then_some(*start)
     })
@@ -46,9 +44,8 @@ pub(super) fn key<'h>(
         entries.push(Entry::new(text(keys::FIGURE_INSTANT_REBALANCE), mark));
     }
     if histories.any(|one| periods(one).any(|(.., state)| is_rebalancing(Some(state)))) {
-        entries.push(Entry::swatch(text(keys::FIGURE_REBALANCE), |shape| {
-            shape.fill(Colour::ACCENT)
-        }));
+        entries
+            .push(Entry::swatch(text(keys::FIGURE_REBALANCE), |shape| shape.fill(Colour::ACCENT)));
     }
     entries
 }
@@ -69,39 +66,23 @@ pub(super) fn draw(
     part: &mut Figure,
 ) {
     let y = top + HEIGHT / 2;
-    part.add(
-        Text::new(frame.say(keys::FIGURE_STATE_ROW))
-            .dim()
-            .at(PADDING, y),
-    );
+    part.add(Text::new(frame.say(keys::FIGURE_STATE_ROW)).dim().at(PADDING, y));
     for (start, end, state) in periods(history) {
         let (left, right) = scale.edges(&(start..end));
         let (fill, ink) = match is_rebalancing(Some(state)) {
             true => (Colour::ACCENT, Colour::ON_ACCENT),
             false => (Colour::SUNKEN, Colour::DIM),
         };
-        let band = Area::new(
-            left,
-            top + BAND_INSET,
-            right - left,
-            HEIGHT - BAND_MARGINS_HEIGHT,
-        );
+        let band = Area::new(left, top + BAND_INSET, right - left, HEIGHT - BAND_MARGINS_HEIGHT);
         part.add(Shape::rect(band, 0).fill(fill).class("state"));
-        let (name, x) = (
-            Text::new(state.as_str()).colour(ink),
-            left + MARK_RADIUS + NAME_GAP,
-        );
+        let (name, x) = (Text::new(state.as_str()).colour(ink), left + MARK_RADIUS + NAME_GAP);
         let gap = scale.gaps(band).find(|gap| left < gap.right());
         if x + name.width() + MARK_RADIUS <= gap.map_or(right, |gap| gap.x.min(right)) {
             part.add(name.at(x, y));
         }
     }
     for at in instants(history) {
-        part.add(
-            Shape::icon((scale.x(at), y), DIAMOND)
-                .fill(Colour::ACCENT)
-                .class("rebalance"),
-        );
+        part.add(Shape::icon((scale.x(at), y), DIAMOND).fill(Colour::ACCENT).class("rebalance"));
     }
 }
 
@@ -126,9 +107,5 @@ pub(super) fn open(
     };
     let chip = Area::new(left, top + 1, width, HEIGHT - 2);
     part.add(Shape::rect(chip, CHIP_RADIUS).fill(Colour::ACCENT));
-    part.add(
-        text.colour(Colour::ON_ACCENT)
-            .centred()
-            .at(chip.centre_x(), chip.centre_y()),
-    );
+    part.add(text.colour(Colour::ON_ACCENT).centred().at(chip.centre_x(), chip.centre_y()));
 }

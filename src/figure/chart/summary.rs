@@ -37,44 +37,24 @@ pub(super) struct Measure {
 impl Measure {
     pub(super) fn new(metric: Metric, key: Key, value: u64) -> Self {
         let label = Message::new(key).with("count", value);
-        Self {
-            metric,
-            value,
-            label,
-        }
+        Self { metric, value, label }
     }
 }
 
 pub(super) fn measures(ownership: &Ownership, lag: &Lag) -> Vec<Measure> {
     let unconsumed = duration::seconds(ownership.unconsumed_ms());
-    let mut measures = vec![Measure::new(
-        Metric::Unconsumed,
-        keys::FIGURE_UNCONSUMED,
-        unconsumed,
-    )];
+    let mut measures = vec![Measure::new(Metric::Unconsumed, keys::FIGURE_UNCONSUMED, unconsumed)];
     let Some(observed) = &ownership.observed else {
-        measures.push(Measure::new(
-            Metric::Repeated,
-            keys::FIGURE_REPEATED,
-            lag.repeated,
-        ));
+        measures.push(Measure::new(Metric::Repeated, keys::FIGURE_REPEATED, lag.repeated));
         measures.extend(stalled(ownership));
         if lag.skipped > 0 {
-            measures.push(Measure::new(
-                Metric::Skipped,
-                keys::FIGURE_SKIPPED,
-                lag.skipped,
-            ));
+            measures.push(Measure::new(Metric::Skipped, keys::FIGURE_SKIPPED, lag.skipped));
         }
         return measures;
     };
     measures.extend(stalled(ownership));
     if let Some(count) = observed.fetched_again {
-        measures.push(Measure::new(
-            Metric::Repeated,
-            keys::FIGURE_FETCHED_AGAIN,
-            count,
-        ));
+        measures.push(Measure::new(Metric::Repeated, keys::FIGURE_FETCHED_AGAIN, count));
     }
     if let Some(count) = observed.skipped {
         measures.push(Measure::new(Metric::Skipped, keys::FIGURE_SKIPPED, count));
@@ -104,8 +84,7 @@ impl Track {
     /// Leaves out totals of records that are 0. Unless it `explains`, it names no timer and no reason for skipped records.
     #[must_use]
     pub fn for_drill(mut self, explains: bool) -> Self {
-        self.measures
-            .retain(|measure| measure.metric != Metric::Repeated || measure.value > 0);
+        self.measures.retain(|measure| measure.metric != Metric::Repeated || measure.value > 0);
         // A timer below a hundredth of a partition's mean unconsumed time is not the cause.
         let rows = u64_of(self.ownership.rows.len());
         let least = self.ownership.unconsumed_ms() / rows.max(1) / 100;
@@ -124,24 +103,14 @@ impl Track {
     /// Keeps only the times around each change, which would be thinner than a pixel, and samples the lag there.
     fn abridge(&mut self) {
         let history = &self.ownership;
-        let changes = self
-            .intervals
-            .iter()
-            .flatten()
-            .map(|interval| interval.start);
+        let changes = self.intervals.iter().flatten().map(|interval| interval.start);
         let around = |at: Millis| {
             at.saturating_sub(CONTEXT_MS).max(history.start)..history.end.min(at + CONTEXT_MS)
         };
         (self.kept, self.is_abridged) = (changes.map(around).collect(), true);
-        let times = self
-            .kept
-            .iter()
-            .flat_map(|time| time.clone().step_by(LAG_SAMPLE_MS));
+        let times = self.kept.iter().flat_map(|time| time.clone().step_by(LAG_SAMPLE_MS));
         for at in BTreeSet::from_iter(times) {
-            let rows = history
-                .rows
-                .iter()
-                .map(|row| history.backlog(row, self.workload, at));
+            let rows = history.rows.iter().map(|row| history.backlog(row, self.workload, at));
             let total = Backlog {
                 lag: rows.clone().map(|row| row.lag).sum(),
                 unprocessed: rows.map(|row| row.unprocessed).sum(),
@@ -161,10 +130,7 @@ pub(super) fn stalled(ownership: &Ownership) -> Option<Measure> {
 
 /// Whether a run shows a total of this metric that is not 0.
 pub(super) fn has(track: &Track, metric: Metric) -> bool {
-    track
-        .measures
-        .iter()
-        .any(|measure| measure.metric == metric && measure.value > 0)
+    track.measures.iter().any(|measure| measure.metric == metric && measure.value > 0)
 }
 
 /// The warning and the measures.
@@ -190,10 +156,7 @@ impl Heading {
     pub(super) fn new(frame: Frame, track: &Track, lines: i32) -> Self {
         let width = frame.width - 2 * PADDING;
         let first = width - if track.has_link { LINK_WIDTH } else { 0 };
-        let title = Text::new(&track.title)
-            .size(HEADING_SIZE)
-            .bold()
-            .wrap(first, 1);
+        let title = Text::new(&track.title).size(HEADING_SIZE).bold().wrap(first, 1);
         let labels = labels(frame, track);
         let extent = if track.is_open() { "open" } else { "whole" };
         let scope = Message::new(keys::FIGURE_IN_TOTAL).with("extent", extent);
@@ -215,14 +178,9 @@ impl Heading {
             .find(fits)
             .filter(|_| track.stretch.is_none())
             .map(|text| text.wrap(width, TOTALS_LINES_MAX));
-        let below = totals
-            .as_ref()
-            .filter(|text| text.height() > LINE_HEIGHT || !fits_beside(text));
-        Self {
-            height: HEADING_HEIGHT + below.map_or(0, Text::height),
-            title,
-            totals,
-        }
+        let below =
+            totals.as_ref().filter(|text| text.height() > LINE_HEIGHT || !fits_beside(text));
+        Self { height: HEADING_HEIGHT + below.map_or(0, Text::height), title, totals }
     }
 
     /// `link` is the index of a run that can be opened.
@@ -235,16 +193,10 @@ impl Heading {
         if let Some(totals) = self.totals {
             figure.add(totals.at(x, top + y).class("totals"));
         }
-        let area = Area::new(
-            frame.width - PADDING - LINK_WIDTH,
-            top + LINK_TOP,
-            LINK_WIDTH,
-            LINK_HEIGHT,
-        );
+        let area =
+            Area::new(frame.width - PADDING - LINK_WIDTH, top + LINK_TOP, LINK_WIDTH, LINK_HEIGHT);
         if let Some(index) = link {
-            figure
-                .parts
-                .push(Figure::new(Subject::OpenRun(index), area));
+            figure.parts.push(Figure::new(Subject::OpenRun(index), area));
         }
     }
 }

@@ -42,9 +42,8 @@ impl<'a> Card<'a> {
     pub(super) fn all(context: &'a Context<'a>) -> Vec<Self> {
         let scene = context.scene;
         let card = |(index, broker): (usize, Option<&'a SceneBroker>)| {
-            let (unswept, swept) = broker
-                .map(|broker| context.sweeps_of(broker))
-                .unwrap_or_default();
+            let (unswept, swept) =
+                broker.map(|broker| context.sweeps_of(broker)).unwrap_or_default();
             let stale = broker.map_or(&[][..], |broker| &broker.stale);
             let mut card = Self {
                 broker,
@@ -73,12 +72,8 @@ impl<'a> Card<'a> {
     /// The height that the card needs to show everything.
     pub(super) fn height(&self, context: &Context<'_>, form: Form) -> i32 {
         let width = form.width - 2 * INSET;
-        let names = sections::height(
-            &self.sections,
-            Spacing::roomy(context, form.size, width),
-            width,
-            0,
-        );
+        let names =
+            sections::height(&self.sections, Spacing::roomy(context, form.size, width), width, 0);
         let body = if context.has_names() {
             names
         } else {
@@ -107,11 +102,7 @@ impl<'a> Card<'a> {
             Some(PhaseKind::Load | PhaseKind::Sweep) if context.has_names() => names(),
             _ => 0,
         };
-        let least = if least <= height {
-            least.max(BODY_HEIGHT_MIN)
-        } else {
-            BODY_HEIGHT_MIN
-        };
+        let least = if least <= height { least.max(BODY_HEIGHT_MIN) } else { BODY_HEIGHT_MIN };
         notes.retain(|note| {
             let fits = height - note.height() >= least;
             if fits {
@@ -258,17 +249,12 @@ pub(super) fn draw(
     let room = Area::new(0, 0, form.width - 2 * INSET, height - form.header.height);
     let names = bodies().flat_map(|(card, _)| &card.sections);
     let longest = names.map(|section| section.longest_name(context)).max();
-    let spacing = Spacing::choose(
-        context,
-        form.size,
-        room,
-        longest.unwrap_or_default(),
-        &|spacing| {
+    let spacing =
+        Spacing::choose(context, form.size, room, longest.unwrap_or_default(), &|spacing| {
             let height =
                 |card: &Card<'_>, width| sections::height(&card.sections, spacing, width, 0);
             bodies().all(|(card, body)| height(card, body.width) <= body.height)
-        },
-    );
+        });
     let draw =
         |(card, index, area, (body, notes)): &(&Card<'_>, usize, Area, (Area, Vec<Text>))| {
             let mut figure = form.header.draw(context, card, *index, *area);
@@ -276,14 +262,8 @@ pub(super) fn draw(
             if !context.has_names() {
                 names.height -= card.cells_height(body.width, side).min(body.height);
             }
-            let mut y = sections::draw(
-                context,
-                &card.sections,
-                spacing,
-                names,
-                &mut figure,
-                symbols,
-            );
+            let mut y =
+                sections::draw(context, &card.sections, spacing, names, &mut figure, symbols);
             let blocks = [(card.groups, false), (card.stale.as_slice(), true)];
             for (groups, is_stale) in blocks.into_iter().filter(|_| !context.has_names()) {
                 // Stale copies keep their share of a card that is too small for all.

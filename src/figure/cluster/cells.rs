@@ -51,10 +51,7 @@ impl Cells {
     /// The top left corner of a cell, from that of the first.
     #[must_use]
     pub fn corner(&self, cell: usize) -> (i32, i32) {
-        (
-            px(cell % self.columns) * self.side,
-            px(cell / self.columns) * self.side,
-        )
+        (px(cell % self.columns) * self.side, px(cell / self.columns) * self.side)
     }
 }
 
@@ -98,30 +95,18 @@ pub(super) fn draw(
         }
     }
     // Where not all fit, each mark keeps its share of the cells.
-    let total = runs
-        .iter()
-        .map(Vec::len)
-        .sum::<usize>()
-        .max(capacity)
-        .max(1);
+    let total = runs.iter().map(Vec::len).sum::<usize>().max(capacity).max(1);
     let shares = runs.iter().flat_map(|run| {
         let share = (u64_of(run.len()) * u64_of(capacity)).div_ceil(u64_of(total));
-        run.iter()
-            .take(usize::try_from(share).unwrap_or(usize::MAX))
+        run.iter().take(usize::try_from(share).unwrap_or(usize::MAX))
     });
     let marked = Vec::from_iter(shares.take(capacity).copied());
-    let cells = Cells {
-        groups: marked.iter().map(|(_, index)| *index).collect(),
-        columns,
-        side,
-        is_stale,
-    };
+    let cells =
+        Cells { groups: marked.iter().map(|(_, index)| *index).collect(), columns, side, is_stale };
     let height = height(marked.len(), room.width, side).min(room.height);
     let mut part = Figure::new(Subject::Picture, Area { height, ..room });
     let is_at_risk = |cell: usize| {
-        let group = marked
-            .get(cell)
-            .and_then(|(_, index)| scene.groups.get(*index));
+        let group = marked.get(cell).and_then(|(_, index)| scene.groups.get(*index));
         side > PIXEL && !is_stale && group.is_some_and(|group| context.state.is_at_risk(group))
     };
     // A small cell has room for one symbol, so the corner takes the place of its glyph. In a
@@ -155,25 +140,16 @@ pub(super) fn draw(
         let data = String::from_iter(harmed.map(|cell| harmed_outline(area_of(cell))));
         if !data.is_empty() {
             symbols.insert(Symbol::Harmed(is_error));
-            part.add(
-                Shape::path(data)
-                    .fill(Harm::colours(is_error).1)
-                    .class("harmed"),
-            );
+            part.add(Shape::path(data).fill(Harm::colours(is_error).1).class("harmed"));
         }
     }
     let at_risk = (0..marked.len()).filter(|cell| is_at_risk(*cell));
-    part.shapes
-        .extend(risk::corners(at_risk.map(area_of), corner_size));
+    part.shapes.extend(risk::corners(at_risk.map(area_of), corner_size));
     let is_outlined = |index: usize| {
         let id = scene.groups.get(index).map(|group| &*group.id);
         id == context.group || context.is_selected(index)
     };
-    let outlined = cells
-        .groups
-        .iter()
-        .enumerate()
-        .filter(|(_, index)| is_outlined(**index));
+    let outlined = cells.groups.iter().enumerate().filter(|(_, index)| is_outlined(**index));
     for (cell, _) in outlined.take(OUTLINES_MAX) {
         part.add(Shape::rect(area_of(cell), side / 4).stroke(Colour::ACCENT, 2));
     }

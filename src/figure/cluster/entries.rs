@@ -38,10 +38,7 @@ struct Entry {
 impl Entry {
     fn new(label: impl Into<Message>, is_member: bool) -> Self {
         let label = label.into();
-        Self {
-            labels: [label.clone(), label],
-            is_member,
-        }
+        Self { labels: [label.clone(), label], is_member }
     }
 }
 
@@ -74,37 +71,21 @@ pub(super) fn pin_count(
     row: Area,
     card: Area,
 ) -> Option<(Text, Area)> {
-    let unplaced = context
-        .scene
-        .unplaced
-        .iter()
-        .filter_map(|index| context.scene.groups.get(*index));
-    let count = broker.map_or_else(
-        || unplaced.filter(|group| group.pinned).count(),
-        |broker| broker.pinned,
-    );
-    let beside = if context.can_edit_file() && broker.is_some() {
-        ADD_PIN_WIDTH + INSET
-    } else {
-        0
-    };
+    let unplaced =
+        context.scene.unplaced.iter().filter_map(|index| context.scene.groups.get(*index));
+    let count = broker
+        .map_or_else(|| unplaced.filter(|group| group.pinned).count(), |broker| broker.pinned);
+    let beside =
+        if context.can_edit_file() && broker.is_some() { ADD_PIN_WIDTH + INSET } else { 0 };
     let [long, short] = [
         Message::new(keys::FIGURE_PIN_COUNT).with("count", u64_of(count)),
         value::count(u64_of(count)),
     ]
     .map(|label| Text::new(context.frame.say(label)));
-    let text = if long.width() + 2 * INSET + beside <= card.width {
-        long
-    } else {
-        short
-    };
+    let text = if long.width() + 2 * INSET + beside <= card.width { long } else { short };
     let width = text.width() + 2 * INSET;
-    let area = Area::new(
-        card.centre_x() - width.midpoint(beside),
-        row.y + DROP,
-        width,
-        TARGET_SIZE,
-    );
+    let area =
+        Area::new(card.centre_x() - width.midpoint(beside), row.y + DROP, width, TARGET_SIZE);
     (count > 0).then_some((text, area))
 }
 
@@ -115,9 +96,8 @@ fn draw_pins(
     row: Area,
     figure: &mut Figure,
 ) -> Vec<Figure> {
-    let deciding = route
-        .filter(|route| route.is_pinned)
-        .and_then(|route| layout.destination(context, route));
+    let deciding =
+        route.filter(|route| route.is_pinned).and_then(|route| layout.destination(context, route));
     let brokers = context.scene.brokers.iter().enumerate();
     let cards = brokers.filter_map(|(index, broker)| {
         Some((Some((index, broker)), layout.card(context, &broker.id)?))
@@ -127,19 +107,9 @@ fn draw_pins(
         let (index, broker) = owner.unzip();
         let mut add_x = card.centre_x() - ADD_PIN_WIDTH / 2;
         if let Some((text, area)) = pin_count(context, broker, row, card) {
-            figure.add(outlined(
-                Shape::rect(area, CHIP_RADIUS),
-                deciding == Some(card),
-            ));
-            figure.add(
-                text.colour(Colour::PIN)
-                    .at(area.x + INSET, area.centre_y())
-                    .class("pins"),
-            );
-            controls.push(Figure::new(
-                Subject::EditAssignment(FileControl::Pins(index)),
-                area,
-            ));
+            figure.add(outlined(Shape::rect(area, CHIP_RADIUS), deciding == Some(card)));
+            figure.add(text.colour(Colour::PIN).at(area.x + INSET, area.centre_y()).class("pins"));
+            controls.push(Figure::new(Subject::EditAssignment(FileControl::Pins(index)), area));
             add_x = area.right() + INSET;
         }
         let add = Area::new(add_x, row.y + DROP, ADD_PIN_WIDTH, TARGET_SIZE);
@@ -168,21 +138,15 @@ fn draw_set(
     figure: &mut Figure,
 ) -> Vec<Figure> {
     let is_broker_set = input == Input::BrokerSet;
-    let chosen = route
-        .filter(|route| !route.is_pinned)
-        .and_then(|route| match is_broker_set {
-            true => route.preferred.as_ref(),
-            false => route.coordinator.as_ref(),
-        });
-    let control_width = if context.can_edit_file() {
-        TARGET_SIZE
-    } else {
-        0
-    };
+    let chosen = route.filter(|route| !route.is_pinned).and_then(|route| match is_broker_set {
+        true => route.preferred.as_ref(),
+        false => route.coordinator.as_ref(),
+    });
+    let control_width = if context.can_edit_file() { TARGET_SIZE } else { 0 };
     let room = |area: Area| area.width - control_width - 2 * INSET;
     let text = |label: &Message| Text::new(context.frame.say(label.clone())).size(layout.form.size);
-    let placed = Vec::from_iter(context.scene.brokers.iter().enumerate().filter_map(
-        |(index, broker)| {
+    let placed =
+        Vec::from_iter(context.scene.brokers.iter().enumerate().filter_map(|(index, broker)| {
             let entry = match context.state.system() {
                 Some(System::Kafka(cluster)) if is_broker_set => {
                     partitions(context, cluster, broker)
@@ -191,29 +155,13 @@ fn draw_set(
                 _ if is_broker_set => in_broker_set(context, broker),
                 _ => in_alive_set(context, broker),
             };
-            Some((
-                index,
-                broker,
-                entry,
-                place(layout, row, layout.card(context, &broker.id)?),
-            ))
-        },
-    ));
-    let is_long = placed
-        .iter()
-        .all(|(.., entry, area)| text(&entry.labels[0]).bold().width() <= room(*area));
+            Some((index, broker, entry, place(layout, row, layout.card(context, &broker.id)?)))
+        }));
+    let is_long =
+        placed.iter().all(|(.., entry, area)| text(&entry.labels[0]).bold().width() <= room(*area));
 
     let mut controls = Vec::new();
-    for (
-        index,
-        broker,
-        Entry {
-            labels: [long, short],
-            is_member,
-        },
-        area,
-    ) in placed
-    {
+    for (index, broker, Entry { labels: [long, short], is_member }, area) in placed {
         let is_chosen = is_member && chosen == Some(&broker.id);
         let colour = match is_member {
             _ if is_chosen => Colour::ACCENT,
@@ -221,19 +169,13 @@ fn draw_set(
             _ => Colour::DIM,
         };
         figure.add(outlined(Shape::rect(area, HEIGHT / 2), is_chosen));
-        let mut label = text(if is_long { &long } else { &short })
-            .bold_if(is_chosen)
-            .colour(colour)
-            .centred();
+        let mut label =
+            text(if is_long { &long } else { &short }).bold_if(is_chosen).colour(colour).centred();
         if label.width() > room(area) {
             label = label.size(TEXT_SIZE).bold_if(false).fit(room(area) + INSET);
         }
         let y = area.centre_y();
-        let shift = if is_broker_set {
-            -control_width / 2
-        } else {
-            control_width / 2
-        };
+        let shift = if is_broker_set { -control_width / 2 } else { control_width / 2 };
         figure.add(label.at(area.centre_x() + shift, y).class("entry"));
         if context.can_edit_file() && is_broker_set {
             let centre = (area.right() - HEIGHT / 2, y);
@@ -244,9 +186,7 @@ fn draw_set(
             ));
         } else if context.can_edit_file() {
             // The switch acts on the broker. The label follows once the file has the change.
-            figure
-                .shapes
-                .extend(switch((area.x + INSET, y), broker.health == Health::Alive));
+            figure.shapes.extend(switch((area.x + INSET, y), broker.health == Health::Alive));
             controls.push(Figure::new(Subject::AliveAction(index), area));
         }
     }
@@ -261,10 +201,7 @@ fn switch((x, y): Point, is_on: bool) -> [Shape; 2] {
         true => (Colour::OK, x + width - height / 2),
         false => (Colour::OUTLINE, x + height / 2),
     };
-    [
-        track.fill(colour),
-        Shape::circle((knob_x, y), KNOB_RADIUS).fill(Colour::SURFACE),
-    ]
+    [track.fill(colour), Shape::circle((knob_x, y), KNOB_RADIUS).fill(Colour::SURFACE)]
 }
 
 fn in_broker_set(context: &Context<'_>, broker: &SceneBroker) -> Entry {
@@ -279,18 +216,12 @@ fn in_broker_set(context: &Context<'_>, broker: &SceneBroker) -> Entry {
     };
     let labels = [keys::FIGURE_SLOT_NAMED, keys::FIGURE_SLOT]
         .map(|key| naming(key, &broker.id).with("number", slot));
-    Entry {
-        labels,
-        is_member: true,
-    }
+    Entry { labels, is_member: true }
 }
 
 /// The health that the file lists. The card below has the broker's real state.
 fn in_alive_set(context: &Context<'_>, broker: &SceneBroker) -> Entry {
-    let listed = context
-        .state
-        .view()
-        .and_then(|view| view.health(&broker.id));
+    let listed = context.state.view().and_then(|view| view.health(&broker.id));
     let Some(health) = listed else {
         return Entry::new(keys::FIGURE_UNLISTED, false);
     };
@@ -315,27 +246,14 @@ fn partitions(context: &Context<'_>, cluster: &Cluster, broker: &SceneBroker) ->
     let Some(first) = followed.or(led.first().copied()) else {
         return Entry::new(keys::FIGURE_NO_PARTITION, true);
     };
-    let labels = [
-        keys::FIGURE_LED_PARTITIONS,
-        keys::FIGURE_LED_PARTITIONS_SHORT,
-    ]
-    .map(|key| {
-        Message::new(key)
-            .with("partition", first)
-            .with("count", u64_of(led.len() - 1))
-    });
-    Entry {
-        labels,
-        is_member: true,
-    }
+    let labels = [keys::FIGURE_LED_PARTITIONS, keys::FIGURE_LED_PARTITIONS_SHORT]
+        .map(|key| Message::new(key).with("partition", first).with("count", u64_of(led.len() - 1)));
+    Entry { labels, is_member: true }
 }
 
 fn leader(context: &Context<'_>, broker: &SceneBroker) -> Entry {
     match broker.health {
         Health::Dead => Entry::new(keys::FIGURE_NOT_ALIVE, false),
-        _ => Entry::new(
-            naming(keys::FIGURE_BROKER, &context.state.broker_name(&broker.id)),
-            true,
-        ),
+        _ => Entry::new(naming(keys::FIGURE_BROKER, &context.state.broker_name(&broker.id)), true),
     }
 }

@@ -108,11 +108,8 @@ fn assignment(context: &Context<'_>, broker: &SceneBroker) -> Option<Exchange> {
 /// The traced group's offsets: in the phases that concern them, if they are harmed, or if a step asks for them.
 fn offsets(context: &Context<'_>, broker: &SceneBroker) -> Option<Exchange> {
     let (state, group) = (context.state, context.scene.group(context.group?)?);
-    let exchange = |label, is_write, colour| Exchange {
-        kind: Kind::Offsets { is_write },
-        label,
-        colour,
-    };
+    let exchange =
+        |label, is_write, colour| Exchange { kind: Kind::Offsets { is_write }, label, colour };
     if group.coordinator.as_ref() != Some(&broker.id) {
         return None;
     }
@@ -122,10 +119,8 @@ fn offsets(context: &Context<'_>, broker: &SceneBroker) -> Option<Exchange> {
         let is_subject = group.moved && (is_asked || state.phase() == Some(PhaseKind::Restore));
         return is_subject.then(|| exchange(label, false, Colour::INK));
     };
-    let is_subject = matches!(
-        state.phase(),
-        Some(PhaseKind::Loss | PhaseKind::Rejoin | PhaseKind::Offsets)
-    );
+    let is_subject =
+        matches!(state.phase(), Some(PhaseKind::Loss | PhaseKind::Rejoin | PhaseKind::Offsets));
     let since = state.before().map_or(0, Simulation::now);
     if !cluster.has_durable_offsets(&group.id) {
         return None;
@@ -187,9 +182,7 @@ pub(super) fn draw(context: &Context<'_>, layout: &Layout, figure: &mut Figure) 
         else {
             continue;
         };
-        let text = exchange
-            .text(context)
-            .wrap(right - left - 2 * TAG_PADDING, 1);
+        let text = exchange.text(context).wrap(right - left - 2 * TAG_PADDING, 1);
         let colour = exchange.colour;
         let x = card.centre_x();
         let y = card.bottom();
@@ -205,15 +198,9 @@ pub(super) fn draw(context: &Context<'_>, layout: &Layout, figure: &mut Figure) 
         match exchange.kind {
             Kind::Assignment { is_write } => {
                 let x = card.x + FILE_ARROW_X;
-                let key = if is_write {
-                    keys::FIGURE_WRITES
-                } else {
-                    keys::FIGURE_LOADS
-                };
+                let key = if is_write { keys::FIGURE_WRITES } else { keys::FIGURE_LOADS };
                 let top = card.y - FILE_ARROW_LENGTH;
-                figure
-                    .shapes
-                    .extend(directed((x, card.y - 2), (x, top), is_write));
+                figure.shapes.extend(directed((x, card.y - 2), (x, top), is_write));
                 let text = Text::new(context.frame.say(key)).colour(colour);
                 // The name of the phase says the same in that place.
                 if context.state.phase_name.is_none() {
@@ -222,33 +209,22 @@ pub(super) fn draw(context: &Context<'_>, layout: &Layout, figure: &mut Figure) 
             }
             Kind::Offsets { is_write } => {
                 let tag = Area::new(within(x) - half, y + TAG_DROP, 2 * half, TAG_HEIGHT);
-                let fill = if colour == Colour::ERROR {
-                    Colour::ERROR_SOFT
-                } else {
-                    Colour::SUNKEN
-                };
+                let fill =
+                    if colour == Colour::ERROR { Colour::ERROR_SOFT } else { Colour::SUNKEN };
                 figure.add(Shape::rect(tag, CHIP_RADIUS).fill(fill));
                 let label = text.at(tag.x + TAG_PADDING, tag.centre_y());
                 figure.add(label.class("offsets-file"));
-                figure
-                    .shapes
-                    .extend(directed((x, y + 2), (x, tag.y - 1), is_write));
+                figure.shapes.extend(directed((x, y + 2), (x, tag.y - 1), is_write));
             }
             Kind::Heartbeat => {
                 let end = controller.map_or(x, Area::centre_x);
                 let line =
                     Line::elbow((x, y + 1), y + HEARTBEAT_DROP, (end, y + 2)).style(colour, 2);
-                let arrow = line
-                    .dashed_if(broker.health == Health::Dead)
-                    .arrow("travel");
+                let arrow = line.dashed_if(broker.health == Health::Dead).arrow("travel");
                 if end != x {
                     figure.shapes.extend(arrow);
                 }
-                let y = y + if end == x {
-                    HEARTBEAT_DROP
-                } else {
-                    HEARTBEAT_LABEL_DROP
-                };
+                let y = y + if end == x { HEARTBEAT_DROP } else { HEARTBEAT_LABEL_DROP };
                 figure.add(text.centred().at(within(x.midpoint(end)), y));
             }
         }
@@ -256,11 +232,7 @@ pub(super) fn draw(context: &Context<'_>, layout: &Layout, figure: &mut Figure) 
     if let Some(card) = found_coordinator(context).and_then(|id| layout.card(context, id)) {
         let text = Text::new(context.frame.say(keys::FIGURE_FINDS)).colour(Colour::ACCENT);
         let (x, y) = (card.x + FIND_X, card.bottom() + FIND_DROP);
-        let path = format!(
-            "M{} {y}H{x}V{}",
-            labels.x + text.width() + FIND_LABEL_GAP,
-            y - 4
-        );
+        let path = format!("M{} {y}H{x}V{}", labels.x + text.width() + FIND_LABEL_GAP, y - 4);
         figure.add(text.at(labels.x, y - 1));
         figure.add(Shape::path(path).stroke(Colour::ACCENT, 2));
         let head = Line::straight((x, y), (x, card.bottom() + 2)).style(Colour::ACCENT, 2);

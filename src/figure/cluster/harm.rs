@@ -16,10 +16,7 @@ pub(super) struct Harm {
 
 impl Harm {
     fn found((tone, label): &(Tone, Message)) -> Self {
-        Self {
-            label: label.clone(),
-            is_error: *tone == Tone::Error,
-        }
+        Self { label: label.clone(), is_error: *tone == Tone::Error }
     }
 
     /// The colours of a fill, and of a line or a text on it.
@@ -35,10 +32,7 @@ impl ClusterState<'_> {
     pub(super) fn harm(&self, group: &str) -> Option<Harm> {
         let kaas = self.system().and_then(|system| system.kaas().ok());
         if kaas.is_some_and(|cluster| cluster.lost_offsets().has_group(group)) {
-            return Some(Harm {
-                label: keys::FIGURE_OFFSETS_LOST.into(),
-                is_error: true,
-            });
+            return Some(Harm { label: keys::FIGURE_OFFSETS_LOST.into(), is_error: true });
         }
         self.diagnosed?.groups.get(group).map(Harm::found)
     }

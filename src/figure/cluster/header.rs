@@ -67,14 +67,8 @@ impl Header {
     /// `height` is that of the cards, unless they are as tall as they need.
     pub(super) fn of(context: &Context<'_>, form: Form, height: Option<i32>) -> Self {
         let (width, height) = (form.width, height.unwrap_or(i32::MAX));
-        let name_size = if width >= WIDE_CARD {
-            form.size + 2
-        } else {
-            TEXT_SIZE
-        };
-        let names = context
-            .brokers()
-            .map(|one| context.state.broker_name(&one.id));
+        let name_size = if width >= WIDE_CARD { form.size + 2 } else { TEXT_SIZE };
+        let names = context.brokers().map(|one| context.state.broker_name(&one.id));
         let widths = names.map(|name| Text::name(&name).size(name_size).bold().width());
         let longest = widths.max().unwrap_or_default();
         let buttons = if !context.options.has_controls {
@@ -98,11 +92,7 @@ impl Header {
         Self {
             height: 2 * middle - 1 + below + if has_count_line { LINE_HEIGHT } else { 0 },
             name_size,
-            inset: if width < NARROW_CARD {
-                NARROW_INSET
-            } else {
-                INSET
-            },
+            inset: if width < NARROW_CARD { NARROW_INSET } else { INSET },
             middle,
             buttons,
             has_count_line,
@@ -162,9 +152,7 @@ impl Header {
         let right = area.right() - self.inset;
         if self.has_count_line {
             let forms = [context.frame.say(count), number].map(Text::new);
-            let text = forms
-                .into_iter()
-                .find(|text| x + text.width() <= area.right() - EDGE);
+            let text = forms.into_iter().find(|text| x + text.width() <= area.right() - EDGE);
             let y = area.y + self.height - COUNT_RISE;
             let text = text.map(|text| text.dim().at(x, y).class("count"));
             figure.shapes.extend(text);
@@ -194,10 +182,9 @@ impl Header {
             Buttons::None => return figure,
             Buttons::Beside => (area.right() - width - EDGE, middle - BUTTON_HEIGHT / 2),
             Buttons::Below => (x - 2, middle + BUTTONS_BELOW_DROP),
-            Buttons::Over => (
-                area.right() - width,
-                (area.y + self.height).min(area.bottom() - BUTTON_HEIGHT),
-            ),
+            Buttons::Over => {
+                (area.right() - width, (area.y + self.height).min(area.bottom() - BUTTON_HEIGHT))
+            }
         };
         if self.buttons == Buttons::Over {
             figure.add(Shape::rect(area, 0).class("tight"));
@@ -224,14 +211,10 @@ fn outline(context: &Context<'_>, card: &Card<'_>, area: Area, is_tile: bool) ->
     };
     let shape = match broker.health {
         _ if card.is_removed => shape.stroke(Colour::OUTLINE, 1).dashes(2, 4),
-        Health::Dead if is_tile => shape
-            .fill(Colour::ERROR_SOFT)
-            .stroke(Colour::ERROR_LINE, 1)
-            .dashed(),
-        Health::Dead => shape
-            .fill(Colour::RAISED)
-            .stroke(Colour::OUTLINE, 1)
-            .dashed(),
+        Health::Dead if is_tile => {
+            shape.fill(Colour::ERROR_SOFT).stroke(Colour::ERROR_LINE, 1).dashed()
+        }
+        Health::Dead => shape.fill(Colour::RAISED).stroke(Colour::OUTLINE, 1).dashed(),
         Health::Draining => shape.stroke(Colour::OUTLINE, 1).dashed(),
         Health::Alive if let Some(harm) = context.state.broker_harm(&broker.id) => {
             shape.stroke(Harm::colours(harm.is_error).1, 2)
@@ -278,10 +261,7 @@ fn states(context: &Context<'_>, broker: &SceneBroker, is_removed: bool) -> Vec<
     let with = |key, health: Health| Message::new(key).with("health", health.as_str());
     let file = context.state.file();
     let listings = [broker.listed, file.and_then(|file| file.health(&broker.id))];
-    let listed = listings
-        .into_iter()
-        .flatten()
-        .find(|health| *health != broker.health);
+    let listed = listings.into_iter().flatten().find(|health| *health != broker.health);
     let states = [
         match broker.health {
             Health::Dead => Some(alarm(with(keys::FIGURE_HEALTH, Health::Dead))),
@@ -291,11 +271,7 @@ fn states(context: &Context<'_>, broker: &SceneBroker, is_removed: bool) -> Vec<
         },
         (context.state.broker_harm(&broker.id))
             .filter(|_| broker.health != Health::Dead)
-            .map(|harm| {
-                text(harm.label)
-                    .bold()
-                    .colour(Harm::colours(harm.is_error).1)
-            }),
+            .map(|harm| text(harm.label).bold().colour(Harm::colours(harm.is_error).1)),
         is_isolated(context.state.events, &broker.id).then(|| alarm(keys::FIGURE_ISOLATED.into())),
         (context.state.is_new(broker)).then(|| text(keys::FIGURE_NEW.into()).bold()),
         (broker.controller).then(|| text(keys::FIGURE_CONTROLLER.into())),

@@ -76,12 +76,7 @@ pub(super) fn draw(context: &Context<'_>, layout: &Layout, figure: &mut Figure) 
         (Some(rows), _) => {
             let title = Text::new(context.frame.say(keys::FIGURE_COORDINATORS));
             let y = layout.cards_top() + TITLE_HEIGHT / 2;
-            figure.add(
-                title
-                    .size(layout.form.size + 1)
-                    .bold()
-                    .at(layout.heading.x, y),
-            );
+            figure.add(title.size(layout.form.size + 1).bold().at(layout.heading.x, y));
             draw_rows(context, layout, route.as_ref(), rows, &mut part)
         }
         (_, Some(boxes)) => draw_boxes(context, route.as_ref(), boxes, &mut part),
@@ -108,9 +103,8 @@ fn draw_heading(
     figure.add(name.at(heading.x, heading.centre_y()));
 
     let (forms, colour) = description(context, !is_left_out(context, route, 0));
-    let mut forms = forms
-        .into_iter()
-        .map(|words| Text::new(frame.say(words)).size(size).colour(colour));
+    let mut forms =
+        forms.into_iter().map(|words| Text::new(frame.say(words)).size(size).colour(colour));
     if let Some(words) = forms.find(|words| x + words.width() + FOLLOWED_WIDTH_MIN <= right) {
         let width = words.width();
         figure.add(words.at(x, heading.centre_y()).class("file"));
@@ -158,11 +152,8 @@ fn description(context: &Context<'_>, has_pins: bool) -> (Vec<Message>, Colour) 
         }
         _ if on_volume != in_force => (vec![about(keys::FIGURE_FILE_PENDING)], Colour::PIN),
         _ if pins > 0 && has_pins => {
-            let forms = [
-                keys::FIGURE_FILE_WITH_PINS,
-                keys::FIGURE_FILE_WITH_PINS_SHORT,
-                keys::FIGURE_FILE,
-            ];
+            let forms =
+                [keys::FIGURE_FILE_WITH_PINS, keys::FIGURE_FILE_WITH_PINS_SHORT, keys::FIGURE_FILE];
             let all =
                 (state.view()).map_or(0, |view| u64_of(view.assignment().consumer_groups.len()));
             let key = match all == pins {
@@ -185,11 +176,9 @@ fn is_left_out(context: &Context<'_>, route: Option<&Route>, row: usize) -> bool
 
 fn titles(context: &Context<'_>) -> [Key; 3] {
     match context.state.is_kafka() {
-        true => [
-            keys::FIGURE_HASH_CODE_TITLE,
-            keys::FIGURE_PARTITION_TITLE,
-            keys::FIGURE_LEADERS_TITLE,
-        ],
+        true => {
+            [keys::FIGURE_HASH_CODE_TITLE, keys::FIGURE_PARTITION_TITLE, keys::FIGURE_LEADERS_TITLE]
+        }
         false => Input::ALL.map(Input::title),
     }
 }
@@ -209,10 +198,7 @@ fn draw_rows(
         EDIT_WIDTH,
         TARGET_SIZE,
     );
-    let mut controls = vec![Figure::new(
-        Subject::EditAssignment(FileControl::Text),
-        edit,
-    )];
+    let mut controls = vec![Figure::new(Subject::EditAssignment(FileControl::Text), edit)];
     let named = Input::ALL.into_iter().zip(titles(context));
     for (index, ((input, title), row)) in named.zip(rows).enumerate() {
         if is_left_out(context, route, index) {
@@ -250,29 +236,13 @@ fn draw_boxes(
         route.draw_boxes(frame, area, context.can_edit_file(), figure)
     } else {
         let text = Text::new(frame.say(keys::FIGURE_NO_ROUTE)).dim();
-        figure.add(
-            text.wrap(area.width - EDIT_WIDTH, 2)
-                .at(area.x, area.y + 2 * LINE_HEIGHT),
-        );
+        figure.add(text.wrap(area.width - EDIT_WIDTH, 2).at(area.x, area.y + 2 * LINE_HEIGHT));
         Vec::new()
     };
     let [first, ..] = route::boxes(area);
-    let edit = Area::new(
-        first.right() - LABEL_GAP - EDIT_WIDTH,
-        first.y,
-        EDIT_WIDTH,
-        TARGET_SIZE,
-    );
+    let edit = Area::new(first.right() - LABEL_GAP - EDIT_WIDTH, first.y, EDIT_WIDTH, TARGET_SIZE);
     let menus = Input::ALL.into_iter().zip(titles).map(|(input, title)| {
-        Figure::new(
-            Subject::EditAssignment(FileControl::InputMenu(input)),
-            title,
-        )
+        Figure::new(Subject::EditAssignment(FileControl::InputMenu(input)), title)
     });
-    menus
-        .chain([Figure::new(
-            Subject::EditAssignment(FileControl::Text),
-            edit,
-        )])
-        .collect()
+    menus.chain([Figure::new(Subject::EditAssignment(FileControl::Text), edit)]).collect()
 }

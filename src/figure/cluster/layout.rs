@@ -93,17 +93,8 @@ pub(super) struct Layout {
 }
 
 const fn content_area(width: i32) -> Area {
-    let x = if width < PADDED_WIDTH_MIN {
-        MARGIN
-    } else {
-        PADDING
-    };
-    Area {
-        x,
-        y: MARGIN,
-        width: width - 2 * x,
-        height: 0,
-    }
+    let x = if width < PADDED_WIDTH_MIN { MARGIN } else { PADDING };
+    Area { x, y: MARGIN, width: width - 2 * x, height: 0 }
 }
 
 const fn text_size(frame: Frame) -> i32 {
@@ -145,10 +136,7 @@ impl Layout {
         let (frame, parts) = (context.frame, context.state.parts);
         let (inner, size) = (content_area(frame.width), text_size(frame));
         let band = |y, height| Area { y, height, ..inner };
-        let caption = band(
-            MARGIN,
-            context.options.caption.map_or(0, |_| CAPTION_HEIGHT),
-        );
+        let caption = band(MARGIN, context.options.caption.map_or(0, |_| CAPTION_HEIGHT));
         let below = footer.unwrap_or_default();
         let is_full = parts.has(Part::Route)
             && fits_full(frame, cards.len())
@@ -196,11 +184,7 @@ impl Layout {
         let second = label(first.bottom() + PINS_GAP + extra, SET_LINES);
         let third = label(second.bottom() + BROKER_SET_GAP + extra, SET_LINES);
         self.rows = Some([first, second, third]);
-        let lane = if self.form.has_lane {
-            LANE_HEIGHT
-        } else {
-            CARDS_MARGIN
-        };
+        let lane = if self.form.has_lane { LANE_HEIGHT } else { CARDS_MARGIN };
         self.place_frame(inner, inner, third.bottom());
         let top = self.cards_top();
         let height = context.frame.height - MARGIN - footer - lane - top;
@@ -208,16 +192,10 @@ impl Layout {
         let bottom = self.place_cards(context, cards, room, cards.len());
         // The lane is left to the exchanges.
         let link = label(bottom - TARGET_SIZE, 0);
-        self.link = Some(Area {
-            height: TARGET_SIZE,
-            ..link
-        });
+        self.link = Some(Area { height: TARGET_SIZE, ..link });
         if footer == 0 {
             let y = top + TITLE_HEIGHT;
-            self.legend = Area {
-                height: link.y - y,
-                ..label(y, 0)
-            };
+            self.legend = Area { height: link.y - y, ..label(y, 0) };
         }
         bottom + lane
     }
@@ -245,11 +223,7 @@ impl Layout {
     fn place_grid(&mut self, context: &Context<'_>, cards: &[Card<'_>]) -> i32 {
         let (frame, inner) = (context.frame, self.heading);
         let end = frame.height - MARGIN - self.legend.height;
-        let link = if context.options.has_controls {
-            LINK_WIDTH
-        } else {
-            0
-        };
+        let link = if context.options.has_controls { LINK_WIDTH } else { 0 };
         // A caption shares its line with the route's heading.
         if self.caption.height > 0 && inner.width >= SHARED_CAPTION_WIDTH_MIN {
             let title = inputs::name(context, self.form.size);
@@ -278,12 +252,8 @@ impl Layout {
         if context.is_phone() {
             self.heading.y = bottom + PART_GAP;
         }
-        let boxes = Area::new(
-            inner.x,
-            self.heading.bottom(),
-            inner.width,
-            boxes_height(inner.width),
-        );
+        let boxes =
+            Area::new(inner.x, self.heading.bottom(), inner.width, boxes_height(inner.width));
         self.place_frame(self.heading, boxes, boxes.bottom());
         self.heading.width -= link;
         let link_top = self.heading.centre_y() - TARGET_SIZE / 2;
@@ -295,23 +265,14 @@ impl Layout {
     fn place_frame(&mut self, heading: Area, content: Area, bottom: i32) {
         let side = content.x / 2;
         let padded = |area: Area, y| {
-            Area::new(
-                area.x - side,
-                y,
-                area.width + 2 * side,
-                bottom + FRAME_PADDING - y,
-            )
+            Area::new(area.x - side, y, area.width + 2 * side, bottom + FRAME_PADDING - y)
         };
-        self.inputs = Some([
-            padded(heading, heading.y),
-            padded(content, heading.bottom() - 2),
-        ]);
+        self.inputs = Some([padded(heading, heading.y), padded(content, heading.bottom() - 2)]);
     }
 
     /// The full form: where the cards begin.
     pub(super) fn cards_top(&self) -> i32 {
-        self.inputs
-            .map_or(0, |[_, frame]| frame.bottom() + FRAME_GAP)
+        self.inputs.map_or(0, |[_, frame]| frame.bottom() + FRAME_GAP)
     }
 
     /// The number of columns that gives the cards the best proportions.
@@ -367,11 +328,7 @@ impl Layout {
         for row in order.chunks(columns) {
             let needs = row.iter().map(|(_, card)| card.height(context, self.form));
             let least = self.form.header.height + context.options.content_height;
-            let height = if is_free {
-                needs.fold(least, i32::max)
-            } else {
-                height
-            };
+            let height = if is_free { needs.fold(least, i32::max) } else { height };
             let placed = row.iter().enumerate().map(|(column, (index, _))| {
                 let x = room.x + px(column) * (width + gap);
                 (*index, Area::new(x, y, width, height))
@@ -386,10 +343,7 @@ impl Layout {
     pub(super) fn file_place(&self) -> Area {
         let card = self.cards.first().map_or(self.heading, |(_, area)| *area);
         match self.rows {
-            Some([_, brokers, _]) => Area {
-                y: brokers.y,
-                ..card
-            },
+            Some([_, brokers, _]) => Area { y: brokers.y, ..card },
             None => self.boxes.unwrap_or(card),
         }
     }
@@ -402,10 +356,7 @@ impl Layout {
 
     /// The card at which a route ends.
     pub(super) fn destination(&self, context: &Context<'_>, route: &Route) -> Option<Area> {
-        let card = route
-            .coordinator
-            .as_ref()
-            .and_then(|id| self.card(context, id));
+        let card = route.coordinator.as_ref().and_then(|id| self.card(context, id));
         card.or_else(|| self.unplaced_card(context))
     }
 

@@ -151,16 +151,11 @@ impl ClusterOptions<'_> {
 /// The height of the fullest card's content, for [`ClusterOptions::content_height`].
 #[must_use]
 pub fn content_height(state: &ClusterState<'_>, options: ClusterOptions<'_>) -> i32 {
-    let frame = Frame {
-        height: 0,
-        ..options.frame
-    };
+    let frame = Frame { height: 0, ..options.frame };
     let context = Context::new(state, ClusterOptions { frame, ..options });
     let layout = Layout::new(&context, &Card::all(&context), None);
     let heights = layout.cards.iter().map(|(_, area)| area.height);
-    heights
-        .max()
-        .map_or(0, |most| most - layout.form.header.height)
+    heights.max().map_or(0, |most| most - layout.form.header.height)
 }
 
 /// The least height at which one run's figure has its best form, and the most that it can use.
@@ -184,10 +179,7 @@ pub fn height_range(frame: Frame, brokers: usize, rows: usize) -> (i32, i32) {
     } else {
         GRID_HEIGHT_MIN + GRID_HEIGHT_PER_BROKER * px(brokers)
     };
-    (
-        least,
-        least + USEFUL_EXTRA_HEIGHT + USEFUL_ROW_HEIGHT * further_rows(ROWS_USEFUL_MAX),
-    )
+    (least, least + USEFUL_EXTRA_HEIGHT + USEFUL_ROW_HEIGHT * further_rows(ROWS_USEFUL_MAX))
 }
 
 /// Draws the figure. It has the frame's height, or as much as it needs if that is 0.
@@ -209,9 +201,7 @@ pub fn draw(state: &ClusterState<'_>, options: ClusterOptions<'_>) -> Figure {
 #[must_use]
 pub fn needless_moves(scene: &Scene, baseline: &Scene) -> usize {
     let groups = scene.groups.iter();
-    groups
-        .filter(|group| state::is_needless(scene, baseline, group))
-        .count()
+    groups.filter(|group| state::is_needless(scene, baseline, group)).count()
 }
 
 /// A run's moves and stale copies, for its caption beside others.
@@ -256,9 +246,7 @@ pub fn risk_label() -> Message {
 impl<'a> Context<'a> {
     fn new(state: &'a ClusterState<'a>, options: ClusterOptions<'a>) -> Self {
         let scene = state.scene;
-        let group = options
-            .group
-            .or_else(|| state.notable_group().map(|id| &**id));
+        let group = options.group.or_else(|| state.notable_group().map(|id| &**id));
         Self {
             state,
             scene,
@@ -286,10 +274,7 @@ impl<'a> Context<'a> {
     /// The groups that a broker has swept, divided into those that are still drawn in memory and the others.
     fn sweeps_of(&self, broker: &SceneBroker) -> (Vec<usize>, Vec<usize>) {
         let is_unswept = |index: &usize| {
-            self.scene
-                .groups
-                .get(*index)
-                .is_some_and(|group| self.unswept.contains(&*group.id))
+            self.scene.groups.get(*index).is_some_and(|group| self.unswept.contains(&*group.id))
         };
         broker.swept.iter().copied().partition(is_unswept)
     }
@@ -358,10 +343,8 @@ impl<'a> Context<'a> {
     fn draw(&self, cards: &[Card<'_>], footer: Option<i32>) -> (Figure, Option<i32>) {
         let layout = Layout::new(self, cards, footer);
         let area = Area::new(0, 0, self.frame.width, layout.height);
-        let mut figure = Figure {
-            description: self.description(),
-            ..Figure::new(Subject::Picture, area)
-        };
+        let mut figure =
+            Figure { description: self.description(), ..Figure::new(Subject::Picture, area) };
         figure.add(Shape::panel(area));
         self.draw_caption(layout.caption, &mut figure);
         let mut symbols = BTreeSet::new();
@@ -431,11 +414,7 @@ impl<'a> Context<'a> {
         let more = Message::new(keys::FIGURE_MORE_BROKERS).with("count", u64_of(left_out));
         let more = (left_out > 0).then(|| self.frame.say(more));
         let notes = more.into_iter().chain(self.options.notes.iter().cloned());
-        legend_in(
-            room,
-            labels.chain(notes.map(|note| (Vec::new(), note))),
-            Symbol::draw,
-        )
+        legend_in(room, labels.chain(notes.map(|note| (Vec::new(), note))), Symbol::draw)
     }
 }
 
@@ -456,11 +435,7 @@ mod tests {
             (5000, Some(Density::Dots), Density::Dots),
             (5001, Some(Density::Dots), Density::Field),
         ] {
-            assert_eq!(
-                Density::of(groups, requested),
-                expected,
-                "{groups} {requested:?}"
-            );
+            assert_eq!(Density::of(groups, requested), expected, "{groups} {requested:?}");
         }
     }
 }

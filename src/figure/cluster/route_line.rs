@@ -24,20 +24,11 @@ pub(super) fn draw(
     if route.is_pinned {
         // A pin skips both sets, so its line passes beside their entries.
         let card = layout.destination(context, route)?;
-        let broker = route
-            .coordinator
-            .as_ref()
-            .and_then(|id| context.scene.broker(id));
+        let broker = route.coordinator.as_ref().and_then(|id| context.scene.broker(id));
         let pin = entries::pin_count(context, broker, pins, card)
             .map_or(entry(pins, card), |(_, area)| area);
         let x = (entry(slots, card).x - 2 * PASSAGE).max(card.x + 2);
-        arrow(
-            bottom(pin),
-            slots.y - TURN_RADIUS,
-            (x, card.y),
-            "route-pin",
-            figure,
-        );
+        arrow(bottom(pin), slots.y - TURN_RADIUS, (x, card.y), "route-pin", figure);
         let y = pin.bottom().midpoint(slots.y - TURN_RADIUS);
         let label = decision(context, keys::FIGURE_PIN_LABEL);
         let x = (pin.centre_x() + PASSAGE).min(context.frame.width - label.width());
@@ -53,9 +44,8 @@ pub(super) fn draw(
     }
     // The line starts at a label, because the pins above it have not chosen the slot.
     let group = context.scene.group(&route.group);
-    let score = group
-        .is_some_and(|group| group.slot.is_none())
-        .then(|| keys::FIGURE_SCORE_LABEL.into());
+    let score =
+        group.is_some_and(|group| group.slot.is_none()).then(|| keys::FIGURE_SCORE_LABEL.into());
     let (x, y) = (slot.centre_x(), slot.y - HASH_ARROW_LENGTH);
     if let Some(label) = route.arithmetic(1).or(score) {
         let label = decision(context, label).centred().fit(preferred.width);
@@ -72,13 +62,7 @@ pub(super) fn draw(
     arrow(bottom(chosen), card.y, top(card), "route-end", figure);
     let lane = slot.bottom().midpoint(chosen.y) + 2;
     let is_fallback = card != preferred;
-    arrow(
-        bottom(slot),
-        lane,
-        top(chosen),
-        if is_fallback { "route-fallback" } else { "" },
-        figure,
-    );
+    arrow(bottom(slot), lane, top(chosen), if is_fallback { "route-fallback" } else { "" }, figure);
     if is_fallback {
         let x = slot.centre_x().midpoint(chosen.centre_x());
         let label = decision(context, keys::FIGURE_FALLBACK_LABEL).centred();
@@ -89,9 +73,7 @@ pub(super) fn draw(
 
 /// The words on the line that say why it goes on as it does.
 fn decision(context: &Context<'_>, words: impl Into<Message>) -> Text {
-    Text::new(context.frame.say(words))
-        .bold()
-        .colour(Colour::ACCENT)
+    Text::new(context.frame.say(words)).bold().colour(Colour::ACCENT)
 }
 
 /// The slot that the hash selected before a scaling.
@@ -107,9 +89,7 @@ fn draw_former(
     let label = label.centred().fit(card.width);
     figure.add(label.at(x, y - LINE_HEIGHT / 2));
     let line = Line::straight((x, y), (x, slot.y - 2)).style(Colour::OUTLINE, 1);
-    figure
-        .shapes
-        .extend(line.dashed_if(true).arrow("route-former"));
+    figure.shapes.extend(line.dashed_if(true).arrow("route-former"));
 }
 
 const fn top(area: Area) -> Point {

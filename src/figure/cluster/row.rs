@@ -37,11 +37,7 @@ pub(super) fn draw(
 ) -> Option<Figure> {
     let group = context.scene.groups.get(index)?;
     let is_traced = is_own && context.group == Some(&*group.id);
-    let subject = if is_own {
-        Subject::Group(index)
-    } else {
-        Subject::GroupCopy(index)
-    };
+    let subject = if is_own { Subject::Group(index) } else { Subject::GroupCopy(index) };
     let mut row = Figure::new(subject, area);
     let shape = Shape::rect(area, CHIP_RADIUS);
     let harm = context.state.harm(&group.id).filter(|_| is_own);
@@ -68,38 +64,28 @@ pub(super) fn draw(
     let plain = Text::name(&group.id).size(size).colour(colour);
     let is_bold =
         is_traced && left + plain.clone().bold().width() + SYMBOL_WIDTH + SYMBOL_GAP <= right;
-    let forms = [
-        plain.clone().bold_if(is_bold),
-        plain.clone().size(TEXT_SIZE),
-    ];
+    let forms = [plain.clone().bold_if(is_bold), plain.clone().size(TEXT_SIZE)];
     let whole = forms.into_iter().find(|name| left + name.width() <= right);
-    let name = whole.unwrap_or_else(|| {
-        plain
-            .size(TEXT_SIZE)
-            .fit(right - left - SYMBOL_WIDTH - SYMBOL_GAP)
-    });
+    let name = whole
+        .unwrap_or_else(|| plain.size(TEXT_SIZE).fit(right - left - SYMBOL_WIDTH - SYMBOL_GAP));
     let end = left + name.width();
     row.add(name.at(left, middle).class("name"));
     if let Some(fate) = fate {
         fate.draw(context, end, (right, middle), &mut row);
     } else if let Some(harm) = harm {
-        let label = Text::new(context.frame.say(harm.label))
-            .colour(colour)
-            .right();
+        let label = Text::new(context.frame.say(harm.label)).colour(colour).right();
         if end + LABEL_GAP + label.width() <= right {
             row.add(label.at(right, middle));
         } else if end + SYMBOL_WIDTH <= right {
             let symbol = Symbol::Harmed(harm.is_error);
-            row.shapes
-                .extend(symbol.draw((right - SYMBOL_WIDTH / 2, middle)));
+            row.shapes.extend(symbol.draw((right - SYMBOL_WIDTH / 2, middle)));
             legend.insert(symbol);
         }
     } else {
         match symbol(context, group, is_own) {
             Some(Symbol::AtRisk) => row.shapes.extend(risk::corners([area], risk::ROW_SIZE)),
             Some(symbol) if end + SYMBOL_WIDTH <= right => {
-                row.shapes
-                    .extend(symbol.draw((right - SYMBOL_WIDTH / 2, middle)));
+                row.shapes.extend(symbol.draw((right - SYMBOL_WIDTH / 2, middle)));
                 legend.insert(symbol);
                 right -= SYMBOL_WIDTH + SYMBOL_GAP;
             }
@@ -131,9 +117,8 @@ fn symbol(context: &Context<'_>, group: &SceneGroup, is_own: bool) -> Option<Sym
     // Consumers that have not noticed a move still use the former coordinator.
     let is_here =
         |activity: &Activity| is_own != (group.moved && *activity == Activity::StaleCoordinator);
-    let worst = activities
-        .filter(|activity| *activity != Activity::Reading && is_here(activity))
-        .max();
+    let worst =
+        activities.filter(|activity| *activity != Activity::Reading && is_here(activity)).max();
     let consumers = worst.map(|activity| Symbol::OnRow(Mark::Consumer(activity)));
     let risk = (is_own && context.state.is_at_risk(group)).then_some(Symbol::AtRisk);
     // A pin that only repeats the hash has no effect to show.
@@ -152,10 +137,6 @@ fn memory_state(context: &Context<'_>, group: &SceneGroup) -> Option<Text> {
     }
     let state = context.state.system()?.cluster().group_state(&group.id);
     let name = state.map_or("none", GroupState::as_str);
-    let text = Text::new(
-        context
-            .frame
-            .say(Message::new(keys::FIGURE_STATE).with("state", name)),
-    );
+    let text = Text::new(context.frame.say(Message::new(keys::FIGURE_STATE).with("state", name)));
     (state != Some(GroupState::Stable)).then(|| text.colour(Colour::FAINT))
 }

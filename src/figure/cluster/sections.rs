@@ -87,12 +87,7 @@ pub(super) struct Spacing {
 
 impl Spacing {
     pub(super) const fn tight() -> Self {
-        Self {
-            size: TEXT_SIZE,
-            pitch: TARGET_SIZE,
-            columns: 1,
-            longest: 0,
-        }
+        Self { size: TEXT_SIZE, pitch: TARGET_SIZE, columns: 1, longest: 0 }
     }
 
     /// For cards that are as tall as they need. On a phone, names stand side by side, so that more cards are in view.
@@ -117,22 +112,14 @@ impl Spacing {
         fits: &dyn Fn(Self) -> bool,
     ) -> Self {
         if context.frame.height <= 0 {
-            return Self {
-                longest,
-                ..Self::roomy(context, size, room.width)
-            };
+            return Self { longest, ..Self::roomy(context, size, room.width) };
         }
         let columns = slots(room.width, longest + SYMBOLS_WIDTH);
         let compared = context.state.compared_rows;
-        let least = if context.options.has_controls || compared > 0 {
-            TARGET_SIZE
-        } else {
-            PITCH_MIN
-        };
+        let least =
+            if context.options.has_controls || compared > 0 { TARGET_SIZE } else { PITCH_MIN };
         let of = |pitch: i32, columns| Self {
-            size: (pitch / 2)
-                .min(if context.is_crowded { size } else { size + 1 })
-                .max(TEXT_SIZE),
+            size: (pitch / 2).min(if context.is_crowded { size } else { size + 1 }).max(TEXT_SIZE),
             pitch,
             columns,
             longest,
@@ -171,12 +158,8 @@ pub(super) fn of<'a>(
             }
         }
     };
-    let is_down = card
-        .broker
-        .is_none_or(|broker| broker.health == Health::Dead);
-    let arrivals = card
-        .broker
-        .map_or(0, |broker| broker.gained.min(ARRIVALS_MAX));
+    let is_down = card.broker.is_none_or(|broker| broker.health == Health::Dead);
+    let arrivals = card.broker.map_or(0, |broker| broker.gained.min(ARRIVALS_MAX));
     let arrived = card.groups.get(..arrivals).filter(|_| !has_names);
     add(arrived.unwrap_or(card.groups), &|group| {
         Some(match context.move_mark(group) {
@@ -199,11 +182,7 @@ pub(super) fn of<'a>(
         || state.phase() == Some(PhaseKind::Sweep)
         || dropped.any(|group| !group.moved);
     // A card with a count has no room for a second one.
-    let swept = if memory || !context.has_counts() {
-        swept
-    } else {
-        &[]
-    };
+    let swept = if memory || !context.has_counts() { swept } else { &[] };
     if lists_swept {
         add(swept, &|_| Some(Kind::Swept(true)));
     }
@@ -230,10 +209,7 @@ pub(super) fn of<'a>(
         // Harmed groups keep their names if not all fit.
         groups.sort_by_cached_key(|(index, _)| {
             let id = &scene.groups.get(*index)?.id;
-            Some((
-                Reverse(state.harm(id).map(|harm| harm.is_error)),
-                natural_key(id),
-            ))
+            Some((Reverse(state.harm(id).map(|harm| harm.is_error)), natural_key(id)))
         });
         let has_count = matches!(kind, Kind::Stale | Kind::Swept(_) | Kind::Left(_));
         (has_count || !groups.is_empty()).then(|| Section {
@@ -315,10 +291,8 @@ impl Section<'_> {
     fn heading(&self, is_first: bool, width: i32) -> (Option<Text>, i32) {
         let stayed = (!is_first).then_some(&self.stayed);
         let text = self.heading.as_ref().or(stayed);
-        let text = text.map(|text| {
-            text.clone()
-                .wrap_after(", ", width - TEXT_INSET, HEADING_LINES_MAX)
-        });
+        let text =
+            text.map(|text| text.clone().wrap_after(", ", width - TEXT_INSET, HEADING_LINES_MAX));
         let height = text.as_ref().map_or(0, |text| text.height() + HEADING_GAP);
         (text, height)
     }
@@ -414,11 +388,7 @@ pub(super) fn draw(
         y += above;
         for line in groups.chunks(spacing.columns) {
             for (column, group) in line.iter().enumerate() {
-                let gap = if spacing.pitch > TIGHT_PITCH_MAX {
-                    ROW_GAP
-                } else {
-                    TIGHT_ROW_GAP
-                };
+                let gap = if spacing.pitch > TIGHT_PITCH_MAX { ROW_GAP } else { TIGHT_ROW_GAP };
                 let area = Area::new(
                     body.x + px(column) * width,
                     y,
@@ -455,8 +425,7 @@ pub(super) fn draw(
             if let (Kind::Left(Some(_)), Some((first, _))) = (section.kind, section.groups.first())
             {
                 let area = Area::new(body.x, y, heading.width() + 2 * TEXT_INSET, 2 * HEADING_Y);
-                card.parts
-                    .push(Figure::new(Subject::GroupCopy(*first), area));
+                card.parts.push(Figure::new(Subject::GroupCopy(*first), area));
             }
             let heading = heading.at(body.x + TEXT_INSET, y + HEADING_Y);
             card.add(heading.class("section"));
@@ -481,10 +450,7 @@ fn draw_rest(
     let mut indent = 0;
     if fits && (has_rows || !context.has_counts()) {
         indent = more.width() + LABEL_GAP;
-        card.add(
-            more.at(room.x + TEXT_INSET, room.y + COUNT_HEIGHT_MIN / 2)
-                .class("more"),
-        );
+        card.add(more.at(room.x + TEXT_INSET, room.y + COUNT_HEIGHT_MIN / 2).class("more"));
     }
     let height = room.height.min(MORE_HEIGHT) - CELLS_GAP;
     let width = room.width - indent;

@@ -76,10 +76,7 @@ impl<'a> ClusterState<'a> {
     /// Leaves out the optional parts that are not among these.
     #[must_use]
     pub const fn showing(self, parts: Option<&'a [Part]>) -> Self {
-        Self {
-            parts: Parts(parts),
-            ..self
-        }
+        Self { parts: Parts(parts), ..self }
     }
 
     /// Marks the groups and brokers that the diagnosis of a snapshot finds harmed.
@@ -138,16 +135,9 @@ impl<'a> ClusterState<'a> {
         let Some(sweep) = self.run.and_then(|run| run.imminent(PhaseKind::Sweep)) else {
             return BTreeSet::new();
         };
-        let events = self
-            .recent
-            .iter()
-            .rev()
-            .take_while(|event| event.at == sweep.at);
+        let events = self.recent.iter().rev().take_while(|event| event.at == sweep.at);
         let drops = events.filter(|event| {
-            matches!(
-                event.what,
-                EventKind::GroupLost { .. } | EventKind::GroupRelinquished { .. }
-            )
+            matches!(event.what, EventKind::GroupLost { .. } | EventKind::GroupRelinquished { .. })
         });
         drops.filter_map(|event| event.group.as_deref()).collect()
     }
@@ -155,10 +145,7 @@ impl<'a> ClusterState<'a> {
     /// The brokers that the last action has removed.
     pub(super) fn removed_brokers(&self) -> Vec<SceneBroker> {
         let before = self.before().map(|before| before.cluster().all_brokers());
-        let removed = before
-            .into_iter()
-            .flatten()
-            .filter(|id| self.scene.broker(id).is_none());
+        let removed = before.into_iter().flatten().filter(|id| self.scene.broker(id).is_none());
         let with_losses = |id: Arc<str>| SceneBroker {
             lost: self
                 .scene
@@ -202,15 +189,10 @@ impl<'a> ClusterState<'a> {
     #[must_use]
     pub fn notable_group(&self) -> Option<&'a Arc<str>> {
         let scene = self.scene;
-        let unpinned = self
-            .removed_pins()
-            .find_map(|id| scene.group(id).filter(|group| !group.pinned));
-        let changed = || {
-            scene
-                .groups
-                .iter()
-                .find(|group| group.moved || !group.stale_on.is_empty())
-        };
+        let unpinned =
+            self.removed_pins().find_map(|id| scene.group(id).filter(|group| !group.pinned));
+        let changed =
+            || scene.groups.iter().find(|group| group.moved || !group.stale_on.is_empty());
         let phased = self.run.and_then(|run| scene.group(run.phase_group()?));
         let group = phased
             .or(unpinned)
@@ -225,47 +207,30 @@ impl<'a> ClusterState<'a> {
     pub fn group_after(&self, followed: Option<&str>) -> Option<&'a Arc<str>> {
         let (scene, notable) = (self.scene, self.notable_group()?);
         let is_hit = |id: &str| {
-            let is_named = self
-                .run
-                .and_then(Run::phase_group)
-                .is_some_and(|own| **own == *id);
+            let is_named = self.run.and_then(Run::phase_group).is_some_and(|own| **own == *id);
             is_named
                 || scene.group(id).is_some_and(|group| group.moved)
                 || scene.unavailable().any(|group| *group.id == *id)
         };
         let followed = followed.and_then(|id| Some(&scene.group(id)?.id));
-        followed
-            .filter(|id| is_hit(id) || !is_hit(notable))
-            .or(Some(notable))
+        followed.filter(|id| is_hit(id) || !is_hit(notable)).or(Some(notable))
     }
 
     /// Like [`Self::notable_group`], and prefers one that has moved in each of the runs side by side.
     #[must_use]
     pub fn notable_group_among(&self, scenes: &[&Scene]) -> Option<&'a Arc<str>> {
         let moved_in_all = |id: &&Arc<str>| {
-            scenes
-                .iter()
-                .all(|scene| scene.group(id).is_some_and(|group| group.moved))
+            scenes.iter().all(|scene| scene.group(id).is_some_and(|group| group.moved))
         };
         let notable = self.notable_group();
-        let others = self
-            .scene
-            .groups
-            .iter()
-            .filter(|group| scenes.len() > 1 && group.moved);
-        notable
-            .into_iter()
-            .chain(others.map(|group| &group.id))
-            .find(moved_in_all)
-            .or(notable)
+        let others = self.scene.groups.iter().filter(|group| scenes.len() > 1 && group.moved);
+        notable.into_iter().chain(others.map(|group| &group.id)).find(moved_in_all).or(notable)
     }
 
     /// The groups whose pins the controller has recently removed.
     fn removed_pins(&self) -> impl Iterator<Item = &'a Arc<str>> {
-        let removals = self
-            .recent
-            .iter()
-            .filter(|event| matches!(event.what, EventKind::EntryRetired { .. }));
+        let removals =
+            self.recent.iter().filter(|event| matches!(event.what, EventKind::EntryRetired { .. }));
         removals.filter_map(|event| event.group.as_ref())
     }
 
@@ -282,9 +247,7 @@ impl<'a> ClusterState<'a> {
             }
         }
         let pin_of = |group| self.view()?.entry(group);
-        let kept = pins
-            .into_iter()
-            .filter(|(group, to)| pin_of(group) == Some(to));
+        let kept = pins.into_iter().filter(|(group, to)| pin_of(group) == Some(to));
         kept.count()
     }
 
@@ -350,9 +313,7 @@ impl<'a> ClusterState<'a> {
     }
 
     pub(super) fn broker_name(&self, id: &str) -> String {
-        self.system()
-            .map_or(Flavor::Kaas, Flavor::of)
-            .broker_name(id)
+        self.system().map_or(Flavor::Kaas, Flavor::of).broker_name(id)
     }
 
     pub(super) fn is_kafka(&self) -> bool {
@@ -361,20 +322,14 @@ impl<'a> ClusterState<'a> {
 
     /// The version that the present phase writes. The state may be that of the moment before.
     pub(super) fn written_file(&self) -> Option<&'a View> {
-        let phase = self
-            .run?
-            .phase()
-            .filter(|phase| phase.kind == PhaseKind::Write)?;
+        let phase = self.run?.phase().filter(|phase| phase.kind == PhaseKind::Write)?;
         let changes = self.run?.playback().assignments().iter();
         let mut files = changes
             .filter(|change| change.at == phase.at)
             .filter_map(|change| change.file.as_deref());
         let written = &phase.event.as_ref()?.what;
         files.find(|file| {
-            *written
-                == EventKind::Recomputed {
-                    version: file.assignment().assignment_version,
-                }
+            *written == EventKind::Recomputed { version: file.assignment().assignment_version }
         })
     }
 
@@ -382,12 +337,9 @@ impl<'a> ClusterState<'a> {
     pub(super) fn file(&self) -> Option<&'a View> {
         match self.source {
             _ if let Some(written) = self.written_file() => Some(written),
-            Source::Simulation(simulation, _) => simulation
-                .system()
-                .kaas()
-                .ok()?
-                .file_view()
-                .map(|view| &**view),
+            Source::Simulation(simulation, _) => {
+                simulation.system().kaas().ok()?.file_view().map(|view| &**view)
+            }
             Source::Assignment(view) => Some(view),
         }
     }
@@ -414,11 +366,7 @@ impl<'a> ClusterState<'a> {
     pub(super) fn alive_index(&self, broker: &SceneBroker) -> Option<u32> {
         let brokers = self.view()?.brokers();
         let index = brokers.index_of(&broker.id)?;
-        brokers
-            .alive()
-            .iter()
-            .position(|alive| *alive == index)
-            .map(u32_of)
+        brokers.alive().iter().position(|alive| *alive == index).map(u32_of)
     }
 
     pub(super) fn consumers(&self, group: &str) -> &'a [ConsumerStatus] {

@@ -22,9 +22,7 @@ pub(super) fn draw(
     cards: &[Figure],
     area: Area,
 ) -> Option<Figure> {
-    let departures = cards
-        .iter()
-        .flat_map(|card| card.parts.iter().map(move |part| (card, part)));
+    let departures = cards.iter().flat_map(|card| card.parts.iter().map(move |part| (card, part)));
     let mut lines = Vec::from_iter(departures.filter_map(|(card, part)| match part.subject {
         // The count of the groups that have left is a place without a row of its own.
         Subject::GroupCopy(group) if part.shapes.is_empty() => {
@@ -105,10 +103,7 @@ fn through_lane(ways: &[(Area, Area)]) -> Option<Vec<Line>> {
 /// The arrow from a count on the card `from` to a group. `None` unless that has a full-width row on a neighbouring card.
 fn trail(cards: &[Figure], from: Area, count: Area, group: usize) -> Option<Line> {
     let (to, row) = cards.iter().find_map(|card| {
-        let row = card
-            .parts
-            .iter()
-            .find(|part| part.subject == Subject::Group(group))?;
+        let row = card.parts.iter().find(|part| part.subject == Subject::Group(group))?;
         (2 * row.area.width > card.area.width).then_some((card.area, row.area))
     })?;
     let (start, end) = match from.x < to.x {

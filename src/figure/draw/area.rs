@@ -19,12 +19,7 @@ impl Area {
     /// A rectangle. A negative size counts as zero.
     #[must_use]
     pub fn new(x: i32, y: i32, width: i32, height: i32) -> Self {
-        Self {
-            x,
-            y,
-            width: width.max(0),
-            height: height.max(0),
-        }
+        Self { x, y, width: width.max(0), height: height.max(0) }
     }
 
     /// The right edge.

@@ -67,18 +67,12 @@ impl Colour {
 
     /// The fill for the consumer with this index. The colours repeat.
     pub fn owner(index: usize) -> Self {
-        Self::OWNERS
-            .get(index % Self::OWNERS.len())
-            .copied()
-            .unwrap_or(Self::SUNKEN)
+        Self::OWNERS.get(index % Self::OWNERS.len()).copied().unwrap_or(Self::SUNKEN)
     }
 
     /// The stronger shade of [`Self::owner`].
     pub fn owner_line(index: usize) -> Self {
-        Self::OWNER_LINES
-            .get(index % Self::OWNERS.len())
-            .copied()
-            .unwrap_or(Self::OUTLINE)
+        Self::OWNER_LINES.get(index % Self::OWNERS.len()).copied().unwrap_or(Self::OUTLINE)
     }
 
     pub fn value(self, palette: Palette) -> String {
@@ -97,17 +91,13 @@ mod tests {
     fn every_colour_has_the_values_of_its_token() {
         let tokens = include_str!("../../../web/assets/tokens.css");
         let definitions = include_str!("colour.rs").split("Self(&[\"").skip(1);
-        let colours: Vec<Vec<_>> = definitions
-            .map(|rest| rest.split('"').step_by(2).take(3).collect())
-            .collect();
+        let colours: Vec<Vec<_>> =
+            definitions.map(|rest| rest.split('"').step_by(2).take(3).collect()).collect();
         assert_eq!(colours.len(), 42);
         for colour in colours {
             let name = format!("--{}:", colour[0]);
-            let values: Vec<_> = tokens
-                .split(&name)
-                .skip(1)
-                .filter_map(|rest| rest.get(..7))
-                .collect();
+            let values: Vec<_> =
+                tokens.split(&name).skip(1).filter_map(|rest| rest.get(..7)).collect();
             assert_eq!(values, [colour[1], colour[2], colour[2]], "{name}");
         }
     }

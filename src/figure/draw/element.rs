@@ -20,10 +20,7 @@ pub struct Element {
 
 impl Element {
     pub(crate) fn new(tag: &'static str) -> Self {
-        Self {
-            tag,
-            ..Self::default()
-        }
+        Self { tag, ..Self::default() }
     }
 
     pub(crate) fn with(mut self, name: &'static str, value: impl ToString) -> Self {
@@ -60,12 +57,7 @@ impl Display for Element {
         }
         self.children.iter().try_for_each(|child| child.fmt(out))?;
         // White space between the lines of a text would be drawn.
-        write!(
-            out,
-            "</{}>{}",
-            self.tag,
-            if self.tag == "tspan" { "" } else { "\n" }
-        )
+        write!(out, "</{}>{}", self.tag, if self.tag == "tspan" { "" } else { "\n" })
     }
 }
 
@@ -91,39 +83,19 @@ impl Shape {
         element
             .with_some("class", Some(self.class).filter(|class| !class.is_empty()))
             .with("fill", fill)
-            .with_some(
-                "stroke",
-                self.stroke.map(|(colour, _)| colour.value(palette)),
-            )
+            .with_some("stroke", self.stroke.map(|(colour, _)| colour.value(palette)))
             .with_some(
                 "stroke-width",
-                self.stroke
-                    .map(|(_, width)| width)
-                    .filter(|width| *width != 1),
+                self.stroke.map(|(_, width)| width).filter(|width| *width != 1),
             )
-            .with_some(
-                "stroke-dasharray",
-                self.dashes.map(|(dash, gap)| format!("{dash} {gap}")),
-            )
-            .with_some(
-                "opacity",
-                (self.opacity < 100).then(|| format!("0.{:02}", self.opacity)),
-            )
+            .with_some("stroke-dasharray", self.dashes.map(|(dash, gap)| format!("{dash} {gap}")))
+            .with_some("opacity", (self.opacity < 100).then(|| format!("0.{:02}", self.opacity)))
     }
 }
 
 fn rect(area: Area) -> Element {
-    let Area {
-        x,
-        y,
-        width,
-        height,
-    } = area;
-    Element::new("rect")
-        .with("x", x)
-        .with("y", y)
-        .with("width", width)
-        .with("height", height)
+    let Area { x, y, width, height } = area;
+    Element::new("rect").with("x", x).with("y", y).with("width", width).with("height", height)
 }
 
 /// A file is opened on machines without the font, so each of its lines states its width.
@@ -142,10 +114,7 @@ fn text((x, y): Point, text: &Text, is_file: bool) -> Element {
         .with("y", y + text.size * 36 / 100)
         .with("font-size", text.size)
         .with_some("font-weight", text.is_bold.then_some(600))
-        .with_some(
-            "text-anchor",
-            Some(text.anchor).filter(|anchor| *anchor != "start"),
-        );
+        .with_some("text-anchor", Some(text.anchor).filter(|anchor| *anchor != "start"));
     let line = |(index, line): (usize, &String)| {
         let span = Element::new("tspan")
             .with("x", x)
@@ -167,51 +136,23 @@ fn id(pattern: Pattern) -> String {
 pub fn patterns(palette: Palette) -> Element {
     // The period, the angle, the ground, and the size and colour of the mark.
     let all = [
-        (
-            Pattern::Unconsumed,
-            5,
-            45,
-            Some(Colour::ERROR_SOFT),
-            (2, 5),
-            Colour::ERROR_LINE,
-        ),
-        (
-            Pattern::Duplicate,
-            4,
-            90,
-            Some(Colour::MOVE_SOFT),
-            (2, 4),
-            Colour::MOVE_LINE,
-        ),
+        (Pattern::Unconsumed, 5, 45, Some(Colour::ERROR_SOFT), (2, 5), Colour::ERROR_LINE),
+        (Pattern::Duplicate, 4, 90, Some(Colour::MOVE_SOFT), (2, 4), Colour::MOVE_LINE),
         (Pattern::Stalled, 4, 0, None, (2, 2), Colour::WARNING),
-        (
-            Pattern::Dead,
-            9,
-            45,
-            Some(Colour::RAISED),
-            (1, 9),
-            Colour::HATCH,
-        ),
+        (Pattern::Dead, 9, 45, Some(Colour::RAISED), (1, 9), Colour::HATCH),
     ];
-    let elements = all.map(
-        |(pattern, period, angle, ground, (width, height), colour)| {
-            let filled = |width, height, colour: Colour| {
-                rect(Area::new(0, 0, width, height)).with("fill", colour.value(palette))
-            };
-            let ground = ground.map(|ground| filled(period, period, ground));
-            Element::new("pattern")
-                .with("id", id(pattern))
-                .with("width", period)
-                .with("height", period)
-                .with("patternUnits", "userSpaceOnUse")
-                .with("patternTransform", format!("rotate({angle})"))
-                .containing(
-                    ground
-                        .into_iter()
-                        .chain([filled(width, height, colour)])
-                        .collect(),
-                )
-        },
-    );
+    let elements = all.map(|(pattern, period, angle, ground, (width, height), colour)| {
+        let filled = |width, height, colour: Colour| {
+            rect(Area::new(0, 0, width, height)).with("fill", colour.value(palette))
+        };
+        let ground = ground.map(|ground| filled(period, period, ground));
+        Element::new("pattern")
+            .with("id", id(pattern))
+            .with("width", period)
+            .with("height", period)
+            .with("patternUnits", "userSpaceOnUse")
+            .with("patternTransform", format!("rotate({angle})"))
+            .containing(ground.into_iter().chain([filled(width, height, colour)]).collect())
+    });
     Element::new("defs").containing(elements.into())
 }

@@ -16,22 +16,11 @@ pub(crate) struct Line {
 
 impl Line {
     fn new(data: String, before_end: Point, end: Point) -> Self {
-        Self {
-            data,
-            before_end,
-            end,
-            colour: Colour::OUTLINE,
-            width: 1,
-            is_dashed: false,
-        }
+        Self { data, before_end, end, colour: Colour::OUTLINE, width: 1, is_dashed: false }
     }
 
     pub fn straight(from: Point, to: Point) -> Self {
-        Self::new(
-            format!("M{} {}L{} {}", from.0, from.1, to.0, to.1),
-            from,
-            to,
-        )
+        Self::new(format!("M{} {}L{} {}", from.0, from.1, to.0, to.1), from, to)
     }
 
     /// Vertical to the height `lane`, then horizontal, then vertical again.
@@ -50,19 +39,12 @@ impl Line {
     /// A curve that leaves downwards, reaches this depth, and arrives upwards at the same height.
     pub fn dip((x1, y): Point, depth: i32, x2: i32) -> Self {
         let low = y + depth * 4 / 3;
-        let data = format!(
-            "M{x1} {y}C{x1} {low} {x2} {low} {x2} {}",
-            y + HEAD_LENGTH / 2
-        );
+        let data = format!("M{x1} {y}C{x1} {low} {x2} {low} {x2} {}", y + HEAD_LENGTH / 2);
         Self::new(data, (x2, low), (x2, y))
     }
 
     pub fn style(self, colour: Colour, width: i32) -> Self {
-        Self {
-            colour,
-            width,
-            ..self
-        }
+        Self { colour, width, ..self }
     }
 
     pub fn dashed_if(self, is_dashed: bool) -> Self {
@@ -71,22 +53,14 @@ impl Line {
 
     pub fn shape(self) -> Shape {
         let shape = Shape::path(self.data).stroke(self.colour, self.width);
-        if self.is_dashed {
-            shape.dashed()
-        } else {
-            shape
-        }
+        if self.is_dashed { shape.dashed() } else { shape }
     }
 
     /// The line, and a head at its end.
     pub fn arrow(self, class: &'static str) -> [Shape; 2] {
         let (x, y) = self.end;
         let (dx, dy) = (x - self.before_end.0, y - self.before_end.1);
-        let length = dx
-            .saturating_pow(2)
-            .saturating_add(dy.saturating_pow(2))
-            .isqrt()
-            .max(1);
+        let length = dx.saturating_pow(2).saturating_add(dy.saturating_pow(2)).isqrt().max(1);
         let (dx, dy) = (dx * HEAD_LENGTH / length, dy * HEAD_LENGTH / length);
         let (base_x, base_y) = (x - dx, y - dy);
         let head = format!(

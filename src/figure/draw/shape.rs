@@ -44,14 +44,7 @@ pub(crate) enum Pattern {
 
 impl Shape {
     pub(super) const fn new(geometry: Geometry) -> Self {
-        Self {
-            geometry,
-            fill: Fill::None,
-            stroke: None,
-            dashes: None,
-            opacity: 100,
-            class: "",
-        }
+        Self { geometry, fill: Fill::None, stroke: None, dashes: None, opacity: 100, class: "" }
     }
 
     pub(crate) const fn rect(area: Area, radius: i32) -> Self {
@@ -73,9 +66,7 @@ impl Shape {
 
     /// The white box that a figure or a broker stands on.
     pub(crate) fn panel(area: Area) -> Self {
-        Self::rect(area, CARD_RADIUS)
-            .fill(Colour::SURFACE)
-            .stroke(Colour::LINE, 1)
+        Self::rect(area, CARD_RADIUS).fill(Colour::SURFACE).stroke(Colour::LINE, 1)
     }
 
     /// The bounding box of a text, or `None` for any other shape.
@@ -93,24 +84,15 @@ impl Shape {
     }
 
     pub(crate) fn fill(self, colour: Colour) -> Self {
-        Self {
-            fill: Fill::Solid(colour),
-            ..self
-        }
+        Self { fill: Fill::Solid(colour), ..self }
     }
 
     pub(crate) fn pattern(self, pattern: Pattern) -> Self {
-        Self {
-            fill: Fill::Pattern(pattern),
-            ..self
-        }
+        Self { fill: Fill::Pattern(pattern), ..self }
     }
 
     pub(crate) fn stroke(self, colour: Colour, width: i32) -> Self {
-        Self {
-            stroke: Some((colour, width)),
-            ..self
-        }
+        Self { stroke: Some((colour, width)), ..self }
     }
 
     pub(crate) fn dashed(self) -> Self {
@@ -118,10 +100,7 @@ impl Shape {
     }
 
     pub(crate) fn dashes(self, dash: i32, gap: i32) -> Self {
-        Self {
-            dashes: Some((dash, gap)),
-            ..self
-        }
+        Self { dashes: Some((dash, gap)), ..self }
     }
 
     pub(crate) fn opacity(self, opacity: u8) -> Self {

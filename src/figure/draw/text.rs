@@ -54,17 +54,11 @@ impl Text {
     }
 
     pub fn centred(self) -> Self {
-        Self {
-            anchor: "middle",
-            ..self
-        }
+        Self { anchor: "middle", ..self }
     }
 
     pub fn right(self) -> Self {
-        Self {
-            anchor: "end",
-            ..self
-        }
+        Self { anchor: "end", ..self }
     }
 
     pub fn plain(&self) -> String {
@@ -72,11 +66,7 @@ impl Text {
     }
 
     pub fn width(&self) -> i32 {
-        self.lines
-            .iter()
-            .map(|line| self.width_of(line))
-            .max()
-            .unwrap_or_default()
+        self.lines.iter().map(|line| self.width_of(line)).max().unwrap_or_default()
     }
 
     pub fn height(&self) -> i32 {
@@ -107,10 +97,7 @@ impl Text {
         }
         let name = self.plain();
         let common = |other: String| {
-            name.chars()
-                .zip(other.chars())
-                .take_while(|(one, two)| one == two)
-                .count()
+            name.chars().zip(other.chars()).take_while(|(one, two)| one == two).count()
         };
         let Some(differs) = others
             .map(|other| shown(other.as_ref()))
@@ -125,10 +112,7 @@ impl Text {
             let dots = |is_cut: bool| is_cut.then_some('…');
             let kept = chars.iter().take(end).skip(start).copied();
             String::from_iter(
-                dots(start > 0)
-                    .into_iter()
-                    .chain(kept)
-                    .chain(dots(end < chars.len())),
+                dots(start > 0).into_iter().chain(kept).chain(dots(end < chars.len())),
             )
         };
         let is_digit = |index: usize| chars.get(index).is_some_and(char::is_ascii_digit);
@@ -161,20 +145,15 @@ impl Text {
         self.lines.clear();
         while self.width_of(rest) > width && rest.chars().nth(1).is_some() {
             if self.lines.len() + 1 >= lines {
-                self.lines
-                    .push(self.prefix(rest.chars(), width - self.width_of("…")) + "…");
+                self.lines.push(self.prefix(rest.chars(), width - self.width_of("…")) + "…");
                 return self;
             }
             let fitting = self.prefix(rest.chars(), width);
-            let mut breaks = fitting
-                .char_indices()
-                .filter(|(_, c)| *c == ' ' || is_wide(*c));
+            let mut breaks = fitting.char_indices().filter(|(_, c)| *c == ' ' || is_wide(*c));
             let whole = rest.ceil_char_boundary(fitting.len().max(1));
             let within_name = || fitting.char_indices().rfind(|(_, c)| ".-_/:".contains(*c));
-            let last = breaks
-                .next_back()
-                .or_else(within_name)
-                .map_or(whole, |(at, c)| at + c.len_utf8());
+            let last =
+                breaks.next_back().or_else(within_name).map_or(whole, |(at, c)| at + c.len_utf8());
             let preferred = fitting.rfind(separator).filter(|_| separator != " ");
             let (line, later) = rest.split_at(preferred.map_or(last, |at| at + separator.len()));
             self.lines.push(line.to_owned());
@@ -186,10 +165,7 @@ impl Text {
 
     /// A text for each line.
     pub fn split(self) -> Vec<Self> {
-        let line = |line: &String| Self {
-            lines: vec![line.trim_end().to_owned()],
-            ..self.clone()
-        };
+        let line = |line: &String| Self { lines: vec![line.trim_end().to_owned()], ..self.clone() };
         self.lines.iter().map(line).collect()
     }
 
@@ -209,12 +185,7 @@ impl Text {
     }
 
     fn width_of(&self, line: &str) -> i32 {
-        self.pixels(
-            line.chars()
-                .take(MEASURED_CHARS_MAX)
-                .map(|c| self.advance(c))
-                .sum(),
-        )
+        self.pixels(line.chars().take(MEASURED_CHARS_MAX).map(|c| self.advance(c)).sum())
     }
 
     /// A character's width in thousandths of the font size. Outside Inter, Chinese characters are square and the rest is estimated.

@@ -65,9 +65,7 @@ pub(super) fn draw<'s>(
     members.sort_by_key(|member| order.iter().take_while(|id| ***id != *member.id).count());
     let cards: Vec<_> = members.into_iter().zip(areas).collect();
     let names_held = coordinator.is_none() && state.shows(Part::Requests);
-    let drawn = cards
-        .iter()
-        .map(|(member, area)| card(canvas, member, *area, names_held));
+    let drawn = cards.iter().map(|(member, area)| card(canvas, member, *area, names_held));
     figure.parts.extend(drawn);
     let message = match state.source {
         _ if others > 0 => Message::new(keys::FIGURE_MORE_CONSUMERS)
@@ -97,9 +95,7 @@ fn order(history: &Ownership) -> Vec<&str> {
     }
     let mut owners = Vec::from_iter(last);
     owners.sort_by_key(|(_, (_, number))| *number);
-    let ids = owners
-        .into_iter()
-        .filter_map(|(owner, _)| history.consumers.get(owner));
+    let ids = owners.into_iter().filter_map(|(owner, _)| history.consumers.get(owner));
     ids.map(|id| &**id).collect()
 }
 
@@ -108,10 +104,7 @@ fn card(canvas: &Canvas<'_>, member: &Member, area: Area, names_held: bool) -> F
     let mut card = Figure::new(Subject::Consumer(member.id.clone()), area);
     let shape = Shape::rect(area, pen.px(CARD_RADIUS)).fill(Colour::RAISED);
     card.add(match member.activity {
-        _ if member.is_gone() => shape
-            .fill(Colour::SURFACE)
-            .stroke(Colour::OUTLINE, 1)
-            .dashed(),
+        _ if member.is_gone() => shape.fill(Colour::SURFACE).stroke(Colour::OUTLINE, 1).dashed(),
         Activity::Stalled | Activity::Frozen => shape.stroke(Colour::WARNING_LINE, 2).dashed(),
         Activity::Stopped | Activity::Fenced => shape.stroke(Colour::ERROR_LINE, 1).dashed(),
         _ => shape,
@@ -157,11 +150,7 @@ fn card(canvas: &Canvas<'_>, member: &Member, area: Area, names_held: bool) -> F
     }
     lines.truncate(capacity);
     let top = area.centre_y() - px(lines.len()) * line / 2;
-    card.add(name.at(x, top).class(if member.id == member.member_id {
-        "member-id"
-    } else {
-        ""
-    }));
+    card.add(name.at(x, top).class(if member.id == member.member_id { "member-id" } else { "" }));
     if is_beside && !roles.is_empty() {
         card.add(role.at(role_x, top));
     }
@@ -186,19 +175,10 @@ fn member_id(canvas: &Canvas<'_>, member: &Member) -> Option<Text> {
     if !state.shows_member_ids || id.is_empty() || *id == member.id {
         return None;
     }
-    let running = state
-        .members
-        .iter()
-        .filter(|other| !other.activity.has_ended());
+    let running = state.members.iter().filter(|other| !other.activity.has_ended());
     let is_shared = running.filter(|other| other.member_id == *id).count() > 1;
-    let text = canvas
-        .pen
-        .say(Message::new(keys::GROUP_FIGURE_MEMBER_ID).with("id", shown(id)));
-    Some(if is_shared {
-        text.bold().colour(Colour::ERROR)
-    } else {
-        text.dim()
-    })
+    let text = canvas.pen.say(Message::new(keys::GROUP_FIGURE_MEMBER_ID).with("id", shown(id)));
+    Some(if is_shared { text.bold().colour(Colour::ERROR) } else { text.dim() })
 }
 
 /// A consumer's activity, followed by at most one detail.
@@ -233,8 +213,7 @@ fn ring(canvas: &Canvas<'_>, member: &Member, (x, y): Point, card: &mut Figure) 
     card.add(Shape::circle((x, y), radius).fill(Colour::owner(colour)));
     let session = member.session.filter(|_| member.held.is_none());
     if session.is_none() && member.activity > Activity::Idle && member.described.is_none() {
-        card.shapes
-            .extend(Mark::Consumer(member.activity).symbol((x, y)));
+        card.shapes.extend(Mark::Consumer(member.activity).symbol((x, y)));
     }
     if !canvas.state.shows(Part::Sessions) {
         return None;
@@ -250,14 +229,8 @@ fn ring(canvas: &Canvas<'_>, member: &Member, (x, y): Point, card: &mut Figure) 
     if let Some((end, interval)) = member.poll_deadline {
         let left = end.saturating_sub(now);
         card.add(
-            arc(
-                radius + pen.px(POLL_RING_OFFSET),
-                left,
-                interval,
-                Colour::WARNING_LINE,
-                2,
-            )
-            .class("poll"),
+            arc(radius + pen.px(POLL_RING_OFFSET), left, interval, Colour::WARNING_LINE, 2)
+                .class("poll"),
         );
     }
     let session = session?;

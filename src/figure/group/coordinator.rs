@@ -40,11 +40,7 @@ pub(super) fn draw(canvas: &Canvas<'_>, area: Area, headed: Area, figure: &mut F
     let coordinator = state.coordinator.as_ref();
     let is_running = coordinator.map_or(is_unknown, |(_, is_running)| *is_running);
     let ground = Shape::rect(area, pen.px(CARD_RADIUS)).fill(Colour::RAISED);
-    figure.add(if is_running {
-        ground
-    } else {
-        ground.stroke(Colour::ERROR_LINE, 1).dashed()
-    });
+    figure.add(if is_running { ground } else { ground.stroke(Colour::ERROR_LINE, 1).dashed() });
     let (x, y) = canvas.heading(keys::FIGURE_COORDINATOR, headed, figure);
     let mut right = headed.right();
     if let Some((broker, _)) = coordinator
@@ -52,12 +48,7 @@ pub(super) fn draw(canvas: &Canvas<'_>, area: Area, headed: Area, figure: &mut F
     {
         right -= BUTTON_WIDTH + BUTTON_GAP;
         let subject = Subject::CoordinatorActions(broker.clone());
-        let button = Area::new(
-            right + BUTTON_GAP,
-            y - BUTTON_LIFT,
-            BUTTON_WIDTH,
-            BUTTON_HEIGHT,
-        );
+        let button = Area::new(right + BUTTON_GAP, y - BUTTON_LIFT, BUTTON_WIDTH, BUTTON_HEIGHT);
         figure.parts.push(Figure::new(subject, button));
     }
     let name = match coordinator {
@@ -65,67 +56,36 @@ pub(super) fn draw(canvas: &Canvas<'_>, area: Area, headed: Area, figure: &mut F
         None if is_unknown => pen.say(keys::FIGURE_NOT_SHOWN),
         None => pen.say(keys::GROUP_FIGURE_NONE),
     };
-    let ink = if is_running {
-        Colour::INK
-    } else {
-        Colour::ERROR
-    };
+    let ink = if is_running { Colour::INK } else { Colour::ERROR };
     let name = name.size(pen.px(HEADING_SIZE)).bold().colour(ink);
     let (margin, has_states) = (pen.px(MARGIN), state.shows(Part::States));
     let is_tall = area.height >= pen.px(diagram::HEIGHT);
     let is_wide = has_states && is_tall && area.width >= pen.px(WIDE);
     let upper = match (has_states && is_tall, is_wide) {
-        (true, true) => Area {
-            width: area.width * DIAGRAM_WIDTH_PERCENT / 100,
-            ..area
-        },
+        (true, true) => Area { width: area.width * DIAGRAM_WIDTH_PERCENT / 100, ..area },
         (true, false) => Area {
             height: (area.height - pen.px(SENTENCE_HEIGHT)).max(pen.px(diagram::HEIGHT)),
             ..area
         },
-        (false, _) => Area {
-            height: if is_tall {
-                area.height * 3 / 5
-            } else {
-                pen.px(HEIGHT_MIN)
-            },
-            ..area
-        },
+        (false, _) => {
+            Area { height: if is_tall { area.height * 3 / 5 } else { pen.px(HEIGHT_MIN) }, ..area }
+        }
     };
     if has_states {
         figure.add(name.fit(right - x).at(x, y));
         figure.parts.push(diagram::draw(state, pen, upper));
     } else {
-        let name = name
-            .size(pen.px(if is_tall { TALL_NAME_SIZE } else { NAME_SIZE }))
-            .centred();
-        let y = if is_tall {
-            area.centre_y()
-        } else {
-            upper.centre_y()
-        };
+        let name = name.size(pen.px(if is_tall { TALL_NAME_SIZE } else { NAME_SIZE })).centred();
+        let y = if is_tall { area.centre_y() } else { upper.centre_y() };
         figure.add(name.fit(area.width - 2 * margin).at(area.centre_x(), y));
     }
     let y = area.y + pen.px(if is_tall { TALL_STATUS_Y } else { STATUS_Y });
     let room = if is_wide {
-        Area::new(
-            upper.right(),
-            y + margin,
-            area.width - upper.width,
-            area.height - 4 * margin,
-        )
+        Area::new(upper.right(), y + margin, area.width - upper.width, area.height - 4 * margin)
     } else {
-        Area::new(
-            area.x,
-            upper.bottom(),
-            area.width,
-            area.height - upper.height,
-        )
+        Area::new(area.x, upper.bottom(), area.width, area.height - upper.height)
     };
-    let lines = slots(
-        room.height - SENTENCE_MARGINS_HEIGHT,
-        pen.px(TEXT_SIZE) + LEADING,
-    );
+    let lines = slots(room.height - SENTENCE_MARGINS_HEIGHT, pen.px(TEXT_SIZE) + LEADING);
     let waiting =
         waiting(canvas, is_running).and_then(|text| whole(text, room.width - 2 * margin, lines));
     // The sentence about a stable classic group already states its generation.
@@ -144,10 +104,7 @@ fn status(canvas: &Canvas<'_>, is_running: bool) -> Text {
     let (state, pen) = (canvas.state, canvas.pen);
     let message = match (state.generation, state.group_type) {
         _ if !is_running => {
-            return pen
-                .say(keys::GROUP_FIGURE_DOWN)
-                .bold()
-                .colour(Colour::ERROR);
+            return pen.say(keys::GROUP_FIGURE_DOWN).bold().colour(Colour::ERROR);
         }
         (None, _) => Message::new(keys::FIGURE_STATE).with("state", "none"),
         (Some(number), GroupType::Classic) => {
@@ -184,17 +141,10 @@ fn waiting(canvas: &Canvas<'_>, is_running: bool) -> Option<Text> {
     } else if !is_running || has_silent_member(state) {
         Some(text.colour(Colour::ERROR))
     } else if is_quiet(state) {
-        let members = state
-            .members
-            .iter()
-            .filter(|member| member.session.is_some());
+        let members = state.members.iter().filter(|member| member.session.is_some());
         let duty =
             Message::new(keys::FIGURE_COORDINATOR_DUTY).with("count", u64_of(members.count()));
-        Some(if state.shows(Part::States) {
-            text.dim()
-        } else {
-            canvas.pen.say(duty)
-        })
+        Some(if state.shows(Part::States) { text.dim() } else { canvas.pen.say(duty) })
     } else {
         Some(text)
     }

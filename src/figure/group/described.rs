@@ -25,10 +25,7 @@ pub fn draw_described(tables: &Tables, id: &str, frame: Frame) -> Option<Figure>
     let state = state(tables, id, tables.groups.get(id)?);
     let mut ownership = Ownership::default();
     let members = state.members.iter().map(|member| &member.id);
-    let owners = state
-        .partitions
-        .iter()
-        .flat_map(|partition| &partition.owners);
+    let owners = state.partitions.iter().flat_map(|partition| &partition.owners);
     ownership.consumers = members.chain(owners).cloned().collect();
     let options = GroupOptions {
         frame: Frame { height: 0, ..frame },
@@ -42,23 +39,13 @@ pub fn draw_described(tables: &Tables, id: &str, frame: Frame) -> Option<Figure>
 
 fn state(tables: &Tables, id: &str, group: &Group) -> GroupState {
     let (mut partitions, mut members) = (partitions(group), members(group));
-    let other_partitions = keep_largest(&mut partitions, PARTITION_ROWS_MAX, |partition| {
-        partition.lag
-    });
+    let other_partitions =
+        keep_largest(&mut partitions, PARTITION_ROWS_MAX, |partition| partition.lag);
     let other_members = keep_largest(&mut members, MEMBER_ROWS_MAX, |(_, lag)| *lag);
     let is_unowned =
         |partition: &&PartitionState| partition.owners.is_empty() && !group.lacks_owners;
-    let states = [
-        Empty,
-        PreparingRebalance,
-        CompletingRebalance,
-        Assigning,
-        Reconciling,
-        Stable,
-    ];
-    let current = states
-        .into_iter()
-        .find(|state| group.state.as_deref() == Some(state.as_str()));
+    let states = [Empty, PreparingRebalance, CompletingRebalance, Assigning, Reconciling, Stable];
+    let current = states.into_iter().find(|state| group.state.as_deref() == Some(state.as_str()));
     let row = tables.offsets_partition(id);
     let summary = match (row, group.state.as_deref()) {
         (Some(row), _) if row.is_unwritable() => {
@@ -84,11 +71,7 @@ fn state(tables: &Tables, id: &str, group: &Group) -> GroupState {
             other_partitions.iter().filter(is_unowned).count(),
         ),
         coordinator: coordinator.map(|broker| (broker.to_string().into(), true)),
-        group_type: if is_consumer {
-            GroupType::Consumer
-        } else {
-            GroupType::Classic
-        },
+        group_type: if is_consumer { GroupType::Consumer } else { GroupType::Classic },
         generation: None,
         lost_generation: None,
         states: [None, current],
@@ -102,10 +85,7 @@ fn partitions(group: &Group) -> Vec<PartitionState> {
     let rows = group.offsets.iter().filter_map(|row| {
         let (topic, index) = row.partition.clone()?;
         Some(PartitionState {
-            partition: Partition {
-                topic,
-                partition: index.cast_signed(),
-            },
+            partition: Partition { topic, partition: index.cast_signed() },
             owners: Vec::from_iter(row.member.clone()),
             assigned: None,
             target: None,
@@ -120,23 +100,15 @@ fn partitions(group: &Group) -> Vec<PartitionState> {
 
 /// Each member with its lag.
 fn members(group: &Group) -> Vec<(Member, Option<u64>)> {
-    let lags = group
-        .offsets
-        .iter()
-        .filter_map(|row| Some((row.member.as_ref()?, row.lag?)));
+    let lags = group.offsets.iter().filter_map(|row| Some((row.member.as_ref()?, row.lag?)));
     let mut lags = grouped(lags);
     lags.sort_by(|one, other| one.0.cmp(other.0));
     let mut members = group.members();
     members.sort_by_cached_key(|member| natural_key(&member.id));
     let card = |member: orrery_input::tables::Member| {
         let index = lags.binary_search_by(|(id, _)| (*id).cmp(&member.id)).ok();
-        let lag = index.and_then(|index| {
-            lags.get(index)?
-                .1
-                .iter()
-                .copied()
-                .reduce(u64::saturating_add)
-        });
+        let lag =
+            index.and_then(|index| lags.get(index)?.1.iter().copied().reduce(u64::saturating_add));
         let status = match lag {
             Some(lag) => Message::new(keys::FIGURE_MEMBER_LAG).with("lag", lag),
             None => Message::new(keys::FIGURE_MEMBER_PARTITIONS),
@@ -144,11 +116,7 @@ fn members(group: &Group) -> Vec<(Member, Option<u64>)> {
         let card = Member {
             member_id: member.id.clone(),
             id: member.id,
-            activity: if member.partitions == 0 {
-                Activity::Idle
-            } else {
-                Activity::Reading
-            },
+            activity: if member.partitions == 0 { Activity::Idle } else { Activity::Reading },
             described: Some(status.with("count", member.partitions)),
             is_simulated: false,
             is_leader: false,

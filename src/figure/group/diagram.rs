@@ -60,28 +60,16 @@ const fn states(group_type: GroupType) -> [State; 5] {
 /// All transitions that the group can make, as indexes of [`states`]. The usual ones may be left out.
 fn transitions(state: &GroupState) -> Vec<(i32, i32)> {
     let index = |wanted: State| {
-        (0..)
-            .zip(states(state.group_type))
-            .find(|(_, own)| *own == wanted)
-            .map(|(index, _)| index)
+        (0..).zip(states(state.group_type)).find(|(_, own)| *own == wanted).map(|(index, _)| index)
     };
     match (state.group_type, &state.source) {
         // The state follows from the members' epochs, so one heartbeat can lead to any other.
-        (GroupType::Consumer, _) => vec![
-            (3, 1),
-            (2, 1),
-            (3, 0),
-            (2, 0),
-            (3, 2),
-            (0, 2),
-            (0, 3),
-            (1, 3),
-        ],
+        (GroupType::Consumer, _) => {
+            vec![(3, 1), (2, 1), (3, 0), (2, 0), (3, 2), (0, 2), (0, 3), (1, 3)]
+        }
         (_, Source::Simulated(now, _)) if now.system().kaas().is_ok() => {
             let moves = kaas::group::State::MOVES.into_iter();
-            moves
-                .filter_map(|(from, to)| index(from.into()).zip(index(to.into())))
-                .collect()
+            moves.filter_map(|(from, to)| index(from.into()).zip(index(to.into()))).collect()
         }
         _ => vec![(3, 1), (2, 1)],
     }
@@ -117,10 +105,7 @@ pub(super) fn draw(state: &GroupState, pen: Pen, area: Area) -> Figure {
     let mut arrows = vec![(0, 4), (0, 1), (1, 0), (1, 2), (2, 3)];
     arrows.push(taken.filter(is_far).unwrap_or((3, 1)));
     arrows.extend(taken.filter(|(from, to)| from - to == 1 && *to > 0 && *from < DEAD_INDEX));
-    for shortcut in transitions(state)
-        .iter()
-        .filter(|one| !arrows.contains(one))
-    {
+    for shortcut in transitions(state).iter().filter(|one| !arrows.contains(one)) {
         figure.shapes.extend(diagram.rail(*shortcut, false));
     }
     for (from, to) in arrows.iter().copied() {
@@ -158,9 +143,7 @@ fn pill(pen: Pen, state: State, area: Area, is_current: bool) -> [Shape; 2] {
     };
     let name = pen.text(state.as_str()).bold_if(is_current).colour(ink);
     [
-        Shape::rect(area, area.height / 2)
-            .fill(fill)
-            .stroke(line, 1),
+        Shape::rect(area, area.height / 2).fill(fill).stroke(line, 1),
         name.centred().at(area.centre_x(), area.centre_y()),
     ]
 }
@@ -183,10 +166,8 @@ struct Diagram<'s> {
 
 impl<'s> Diagram<'s> {
     fn new(state: &'s GroupState, pen: Pen, room: Area) -> Self {
-        let (width, height) = (
-            room.width - pen.px(MARGINS_WIDTH),
-            room.height - pen.px(MARGINS_HEIGHT),
-        );
+        let (width, height) =
+            (room.width - pen.px(MARGINS_WIDTH), room.height - pen.px(MARGINS_HEIGHT));
         let (used, tall) = (width.min(pen.px(WIDTH_MAX)), height.min(pen.px(HEIGHT_MAX)));
         let area = Area::new(
             room.x + pen.px(LEFT_MARGIN) + (width - used) / 2,
@@ -250,20 +231,14 @@ impl<'s> Diagram<'s> {
     fn rail(&self, (from, to): (i32, i32), is_taken: bool) -> Vec<Shape> {
         let ((colour, width, class), start, end) =
             (style(is_taken), self.place(from), self.place(to));
-        let (x, y, turn) = (
-            self.area.right() - RAIL_RADIUS,
-            end.centre_y(),
-            RAIL_RADIUS * (to - from).signum(),
-        );
+        let (x, y, turn) =
+            (self.area.right() - RAIL_RADIUS, end.centre_y(), RAIL_RADIUS * (to - from).signum());
         let (left, first, last) = (start.right(), start.centre_y(), y - turn);
         let path = format!(
             "M{left} {first}H{x}q{RAIL_RADIUS} 0 {RAIL_RADIUS} {turn}V{last}q0 {turn} -{RAIL_RADIUS} {turn}"
         );
         let head = Line::straight((x, y), (end.right() + 2, y)).style(colour, width);
-        [Shape::path(path).stroke(colour, width)]
-            .into_iter()
-            .chain(head.arrow(class))
-            .collect()
+        [Shape::path(path).stroke(colour, width)].into_iter().chain(head.arrow(class)).collect()
     }
 
     fn arrow(&self, (from, to): (i32, i32), is_paired: bool, is_taken: bool) -> Vec<Shape> {
@@ -309,16 +284,9 @@ impl<'s> Diagram<'s> {
             };
             let left = near.right() + pen.px(RAIL_LABEL_INSET);
             let lines = label(x - left, 2).centred().split();
-            let sides = if lines.len() > 1 {
-                [-1, 1]
-            } else {
-                [outside; 2]
-            };
+            let sides = if lines.len() > 1 { [-1, 1] } else { [outside; 2] };
             shapes.extend(lines.into_iter().zip(sides).map(|(line, side)| {
-                line.at(
-                    left.midpoint(x) - 2,
-                    near.centre_y() + side * pen.px(RAIL_LABEL_LIFT),
-                )
+                line.at(left.midpoint(x) - 2, near.centre_y() + side * pen.px(RAIL_LABEL_LIFT))
             }));
         }
         shapes

@@ -40,10 +40,7 @@ impl GroupState {
         let Source::Simulated(_, group) = &self.source else {
             return self;
         };
-        for member in self
-            .members
-            .iter_mut()
-            .filter(|member| member.activity == Activity::Stopped)
+        for member in self.members.iter_mut().filter(|member| member.activity == Activity::Stopped)
         {
             member.has_crashed = has_crashed(run, &member.id);
         }
@@ -54,37 +51,24 @@ impl GroupState {
             return self;
         };
         self.focus.phase = Some(phase.clone());
-        if let Some(Trigger::Request { client, .. }) = run
-            .imminent(PhaseKind::Request)
-            .and_then(|next| next.trigger.as_ref())
+        if let Some(Trigger::Request { client, .. }) =
+            run.imminent(PhaseKind::Request).and_then(|next| next.trigger.as_ref())
         {
             self.focus.next_sender.clone_from(client);
         }
         // The run may have taken the transition in the same frame.
-        let next = run
-            .imminent(PhaseKind::State)
-            .and_then(|next| next.event.as_ref());
+        let next = run.imminent(PhaseKind::State).and_then(|next| next.event.as_ref());
         self.focus.expiry = match next.map(|next| &next.what) {
             Some(EventKind::StateChanged { to, .. }) if phase.kind == PhaseKind::Timer => Some(*to),
             _ => None,
         };
         let events = run.events();
         let taken = next.and_then(|next| {
-            let simultaneous = events
-                .iter()
-                .enumerate()
-                .rev()
-                .take_while(|(_, event)| event.at == next.at);
+            let simultaneous =
+                events.iter().enumerate().rev().take_while(|(_, event)| event.at == next.at);
             simultaneous.filter(|(_, event)| *event == next).last()
         });
-        if let Some((
-            index,
-            Event {
-                what: EventKind::StateChanged { from, to, .. },
-                ..
-            },
-        )) = taken
-        {
+        if let Some((index, Event { what: EventKind::StateChanged { from, to, .. }, .. })) = taken {
             let earlier = events.get(..index).unwrap_or_default();
             (self.states, self.trigger) = last_transition(earlier, group, Some(*from));
             self.focus.is_state_imminent = true;
@@ -147,11 +131,8 @@ pub(super) fn last_transition(
     group: &str,
     current: Option<State>,
 ) -> ([Option<State>; 2], Option<Trigger>) {
-    let of_group = events
-        .iter()
-        .enumerate()
-        .rev()
-        .filter(|(_, event)| event.group.as_deref() == Some(group));
+    let of_group =
+        events.iter().enumerate().rev().filter(|(_, event)| event.group.as_deref() == Some(group));
     for (index, event) in of_group {
         let states = match event.what {
             EventKind::StateChanged { from, to, .. } if Some(to) == current => {

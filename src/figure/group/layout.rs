@@ -83,10 +83,7 @@ pub(super) fn heights(width: i32, rows: usize, cards: usize, has_coordinator: bo
         THREE_COLUMNS.. => (full, full + COORDINATOR_SPARE_HEIGHT),
         _ => (low, full),
     };
-    (
-        height(PARTITION.0, CONSUMER.0, least),
-        height(PARTITION.1, CONSUMER.1, most),
-    )
+    (height(PARTITION.0, CONSUMER.0, least), height(PARTITION.1, CONSUMER.1, most))
 }
 
 impl Layout {
@@ -101,54 +98,30 @@ impl Layout {
         let has_three = has_coordinator && frame.width >= THREE_COLUMNS;
         let columns = columns(state, options, has_three);
         let wanted: i32 = columns.iter().map(|(least, more, _)| least + more).sum();
-        let most = if options.has_controls {
-            PAGE_ZOOM_MAX
-        } else {
-            ZOOM_MAX
-        };
-        let low = if has_coordinator {
-            DESIGN_HEIGHT
-        } else {
-            LISTS_DESIGN_HEIGHT
-        };
+        let most = if options.has_controls { PAGE_ZOOM_MAX } else { ZOOM_MAX };
+        let low = if has_coordinator { DESIGN_HEIGHT } else { LISTS_DESIGN_HEIGHT };
         let low = low.max(heights(frame.width, rows, cards, has_coordinator).0);
-        let pen = Pen::new(
-            frame,
-            (wanted.max(COLUMNS_WIDTH_MIN) + SPARE_WIDTH, low),
-            most,
-        );
+        let pen = Pen::new(frame, (wanted.max(COLUMNS_WIDTH_MIN) + SPARE_WIDTH, low), most);
         let (padding, heading) = (pen.px(PADDING), pen.px(HEADING));
-        let all = Area::new(
-            padding,
-            heading,
-            frame.width - 2 * padding,
-            height - heading - padding,
-        );
+        let all =
+            Area::new(padding, heading, frame.width - 2 * padding, height - heading - padding);
         let is_stacked = frame.width < TWO_COLUMNS;
         let needs = (px(rows) * PARTITION.0, px(cards).max(1) * CONSUMER.0);
-        let lists = pen.px(if is_stacked {
-            needs.0 + HEADING + needs.1
-        } else {
-            needs.0.max(needs.1)
-        });
+        let lists =
+            pen.px(if is_stacked { needs.0 + HEADING + needs.1 } else { needs.0.max(needs.1) });
         let forms = COORDINATOR.into_iter().map(|height| pen.px(height));
         let mut forms = forms.skip(if state.shows(Part::States) { 0 } else { 2 });
         let below = forms.find(|height| lists + heading + height <= all.height);
         let below = (has_coordinator && !has_three)
             .then(|| below.unwrap_or(pen.px(coordinator::HEIGHT_MIN)));
-        let upper = Area {
-            height: all.height - below.map_or(0, |height| heading + height),
-            ..all
-        };
+        let upper = Area { height: all.height - below.map_or(0, |height| heading + height), ..all };
         let [mut partitions, _, mut members, _, beside] = divide(pen, upper, columns);
         if is_stacked {
             let room = upper.height - heading;
             let share = room * needs.0 / (needs.0 + needs.1);
             let share = share.min(room - pen.px(CONSUMER.0 + REST).min(needs.1));
-            partitions = Area {
-                height: share.max(pen.px(PARTITION.0 + REST).min(needs.0)),
-                ..upper
-            };
+            partitions =
+                Area { height: share.max(pen.px(PARTITION.0 + REST).min(needs.0)), ..upper };
             let top = partitions.bottom() + heading;
             members = Area::new(all.x, top, all.width, upper.bottom() - top);
         }
@@ -166,11 +139,7 @@ impl Layout {
     pub(super) fn capacity(&self, area: Area, pitch: i32, shown: usize, has_rest: bool) -> usize {
         let (pitch, rest) = (self.pen.px(pitch), self.pen.px(REST));
         let needed = px(shown) * pitch + if has_rest { rest } else { 0 };
-        if needed <= area.height {
-            usize::MAX
-        } else {
-            slots(area.height - rest, pitch).max(1) + 1
-        }
+        if needed <= area.height { usize::MAX } else { slots(area.height - rest, pitch).max(1) + 1 }
     }
 }
 
@@ -186,27 +155,15 @@ fn columns(state: &GroupState, options: GroupOptions<'_>, has_three: bool) -> [C
     let names = names.chain(options.ownership.consumers.iter().take(MEASURED_NAMES_MAX));
     let widths = names.map(|id| Text::name(id).size(HEADING_SIZE).bold().width());
     let name = widths.max().unwrap_or_default().min(NAME_WIDTH_MAX);
-    let mut card = name
-        + if options.has_controls {
-            CARD_MARGIN_WITH_CONTROLS
-        } else {
-            CARD_MARGIN
-        };
+    let mut card =
+        name + if options.has_controls { CARD_MARGIN_WITH_CONTROLS } else { CARD_MARGIN };
     if state.shows_member_ids {
         card = card.max(CARD_WITH_ID_WIDTH);
     }
-    let (bar, target) = if state.has_targets() {
-        (2 * name, TARGET_WIDTH)
-    } else {
-        (name, 0)
-    };
+    let (bar, target) = if state.has_targets() { (2 * name, TARGET_WIDTH) } else { (name, 0) };
     let three = |column| if has_three { column } else { (0, 0, 0) };
     [
-        (
-            PARTITIONS_WIDTH + target,
-            (bar - BAR_NAME_WIDTH).max(0),
-            PARTITIONS_SHARE,
-        ),
+        (PARTITIONS_WIDTH + target, (bar - BAR_NAME_WIDTH).max(0), PARTITIONS_SHARE),
         (LINES_WIDTH - target, 0, LINES_SHARE),
         (CARD_WIDTH, (card - CARD_WIDTH).max(0), CARD_SHARE),
         // Tables show no requests.

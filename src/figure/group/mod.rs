@@ -59,18 +59,11 @@ pub fn draw(state: &GroupState, options: GroupOptions<'_>) -> Figure {
     let (pen, state) = (layout.pen, &state.within(&layout));
     let mut colours = options.ownership.consumers.clone();
     sort_for_colours(&mut colours);
-    let canvas = Canvas {
-        state,
-        options,
-        pen,
-        colours,
-    };
+    let canvas = Canvas { state, options, pen, colours };
     let area = Area::new(0, 0, options.frame.width, layout.height);
     let mut figure = Figure::new(Subject::Picture, area);
     figure.add(Shape::panel(area));
-    let beside = layout
-        .coordinator
-        .filter(|column| column.y == layout.members.y);
+    let beside = layout.coordinator.filter(|column| column.y == layout.members.y);
     let lane = beside.filter(|_| !state.is_described());
     let cards = consumers::draw(&canvas, layout.members, lane, &mut figure);
     partitions::draw(&canvas, layout.partitions, &cards, &mut figure);
@@ -135,12 +128,8 @@ pub fn draw_coordinator(state: &GroupState, frame: Frame, now: Millis) -> Figure
         colours: Vec::new(),
     };
     // The heading stands inside, between the first label and the generation.
-    let headed = Area::new(
-        INNER_HEADING_X,
-        INNER_HEADING_Y,
-        area.width - INNER_HEADING_MARGINS_WIDTH,
-        0,
-    );
+    let headed =
+        Area::new(INNER_HEADING_X, INNER_HEADING_Y, area.width - INNER_HEADING_MARGINS_WIDTH, 0);
     coordinator::draw(&canvas, area, headed, &mut figure);
     figure
 }

@@ -24,20 +24,14 @@ pub(super) fn apply(
     partitions: &mut [PartitionState],
 ) {
     let is_present = observed.end <= now + PRESENT_MS;
-    let rows: BTreeMap<_, _> = observed
-        .rows
-        .iter()
-        .map(|row| ((&row.topic, row.partition), row))
-        .collect();
+    let rows: BTreeMap<_, _> =
+        observed.rows.iter().map(|row| ((&row.topic, row.partition), row)).collect();
     let stopped = observed
         .members
         .iter()
         .filter(|member| member.stopped_at.is_some_and(|at| is_present || at <= now));
     let stopped = BTreeSet::from_iter(stopped.map(|member| &member.name));
-    for member in members
-        .iter_mut()
-        .filter(|member| stopped.contains(&member.id))
-    {
+    for member in members.iter_mut().filter(|member| stopped.contains(&member.id)) {
         member.activity = Activity::Stopped;
     }
     // The longest wait of each member, and whether it is a stall.
@@ -47,30 +41,20 @@ pub(super) fn apply(
         let Some(row) = rows.get(&(&state.partition.topic, state.partition.partition)) else {
             continue;
         };
-        let span = row
-            .spans
-            .iter()
-            .rfind(|(start, _)| is_present || *start <= now);
+        let span = row.spans.iter().rfind(|(start, _)| is_present || *start <= now);
         let consumption = span.map(|(_, consumption)| *consumption);
         state.is_stalled = matches!(consumption, Some(Consumption::Stalled(_)));
         state.lag = is_present.then_some(row.lag);
         for owner in &state.owners {
             let wait = waits.entry(owner.clone()).or_default();
-            *wait = (
-                state.is_stalled,
-                if is_present { row.waiting_ms } else { 0 },
-            )
-                .max(*wait);
+            *wait = (state.is_stalled, if is_present { row.waiting_ms } else { 0 }).max(*wait);
         }
         if matches!(consumption, Some(Consumption::Duplicate(..))) {
             // A fetch does not say which consumer sent it.
             state.owners.push("?".into());
         }
     }
-    for member in members
-        .iter_mut()
-        .filter(|member| member.activity == Activity::Reading)
-    {
+    for member in members.iter_mut().filter(|member| member.activity == Activity::Reading) {
         let (is_stalled, ms) = waits.get(&member.id).copied().unwrap_or_default();
         if is_stalled {
             member.activity = Activity::Stalled;

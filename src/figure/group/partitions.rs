@@ -76,16 +76,10 @@ pub(super) fn draw(
         let unknown = state.is_described().then(|| "?".to_owned());
         Some(pen.text(row.lag.map(grouped).or(unknown)?).bold())
     };
-    let indent = rows
-        .iter()
-        .map(|row| label(row).width())
-        .max()
-        .unwrap_or_default()
-        + pen.px(LABEL_GAP);
+    let indent =
+        rows.iter().map(|row| label(row).width()).max().unwrap_or_default() + pen.px(LABEL_GAP);
     let widest = rows.iter().filter_map(lag).map(|text| text.width()).max();
-    let lag_width = widest.map_or(0, |width| {
-        width.max(pen.px(LAG_WIDTH_MIN)) + pen.px(LABEL_GAP)
-    });
+    let lag_width = widest.map_or(0, |width| width.max(pen.px(LAG_WIDTH_MIN)) + pen.px(LABEL_GAP));
     let (x, y) = canvas.heading(keys::FIGURE_PARTITIONS, area, figure);
     let room = area.right() - lag_width - x;
     if let Some(topic) = topic {
@@ -115,11 +109,7 @@ pub(super) fn draw(
         part.description = format!("{}/{}: {words}", shown(&id.topic), id.partition);
         let is_growing =
             (partition.is_stalled || is_unconsumed(canvas, partition)) && row.lag > Some(0);
-        let ink = if is_growing {
-            Colour::ERROR
-        } else {
-            Colour::DIM
-        };
+        let ink = if is_growing { Colour::ERROR } else { Colour::DIM };
         if let Some(text) = lag(row) {
             let text = text.bold_if(is_growing).colour(ink).right();
             part.add(text.at(place.right(), y));
@@ -144,10 +134,7 @@ fn rows<'s>(canvas: &Canvas<'s>) -> Vec<Row<'s>> {
     let (state, options) = (canvas.state, canvas.options);
     let (ownership, now, has_lag) = (options.ownership, options.now, state.shows(Part::Lag));
     let row = |state: &'s PartitionState| {
-        let history = ownership
-            .rows
-            .iter()
-            .find(|row| row.partition == state.partition);
+        let history = ownership.rows.iter().find(|row| row.partition == state.partition);
         let simulated = history.filter(|_| has_lag && ownership.observed.is_none());
         let lag = simulated.map(|row| ownership.backlog(row, options.workload, now).lag);
         let is_gap = |interval: &Interval| {
@@ -175,30 +162,17 @@ fn rows<'s>(canvas: &Canvas<'s>) -> Vec<Row<'s>> {
     };
     let mut rows = Vec::from_iter(state.partitions.iter().map(row));
     // A rebalance may pause all partitions, which would hide the ones that were harmed.
-    let longest = rows
-        .iter()
-        .filter_map(|row| row.gap)
-        .max()
-        .unwrap_or_default();
+    let longest = rows.iter().filter_map(|row| row.gap).max().unwrap_or_default();
 
     for row in &mut rows {
-        row.gap = row
-            .gap
-            .filter(|gap| row.state.owners.is_empty() || *gap >= longest / 2);
+        row.gap = row.gap.filter(|gap| row.state.owners.is_empty() || *gap >= longest / 2);
     }
     rows
 }
 
 fn is_unconsumed(canvas: &Canvas<'_>, partition: &PartitionState) -> bool {
     let source = &canvas.state.source;
-    partition.owners.is_empty()
-        && !matches!(
-            source,
-            Source::Described {
-                shows_owners: false,
-                ..
-            }
-        )
+    partition.owners.is_empty() && !matches!(source, Source::Described { shows_owners: false, .. })
 }
 
 /// Returns who consumes the partition, in words.
@@ -208,11 +182,9 @@ fn draw_bar(canvas: &Canvas<'_>, row: &Row<'_>, bar: Area, part: &mut Figure) ->
     let owners = Vec::from_iter(partition.owners.iter().map(|id| shown(id))).join(" + ");
     let unconsumed = pen.say(Mark::Unconsumed.label()).bold();
     let (ground, text, short) = match partition.owners.as_slice() {
-        [] if !is_unconsumed(canvas, partition) => (
-            shape.fill(Colour::RAISED),
-            pen.say(keys::FIGURE_NOT_SHOWN).dim(),
-            None,
-        ),
+        [] if !is_unconsumed(canvas, partition) => {
+            (shape.fill(Colour::RAISED), pen.say(keys::FIGURE_NOT_SHOWN).dim(), None)
+        }
         [] if row.is_awaited => (
             shape.stroke(Colour::OUTLINE, 1).dashed(),
             pen.say(keys::GROUP_FIGURE_AWAITED).dim(),
@@ -280,11 +252,7 @@ fn draw_bar(canvas: &Canvas<'_>, row: &Row<'_>, bar: Area, part: &mut Figure) ->
     } else if let Some(note) = notes.iter().find(is_beside) {
         part.add(note.clone().right().at(right, y));
     }
-    let lift = if below.is_some() {
-        pen.px(OWNER_LIFT)
-    } else {
-        0
-    };
+    let lift = if below.is_some() { pen.px(OWNER_LIFT) } else { 0 };
     part.add(around(text, x, y - lift));
     words
 }
@@ -292,18 +260,12 @@ fn draw_bar(canvas: &Canvas<'_>, row: &Row<'_>, bar: Area, part: &mut Figure) ->
 /// KIP-848: the member that is to get the partition. Returns its left edge.
 fn draw_target(canvas: &Canvas<'_>, target: &str, bar: Area, part: &mut Figure) -> i32 {
     let (pen, colour) = (canvas.pen, canvas.colour_of(target));
-    let text = pen
-        .text(format!("→ {}", shown(target)))
-        .fit(bar.width * TARGET_WIDTH_PERCENT_MAX / 100);
+    let text =
+        pen.text(format!("→ {}", shown(target))).fit(bar.width * TARGET_WIDTH_PERCENT_MAX / 100);
     let width = text.width() + pen.px(TARGET_EXTRA_WIDTH);
     let chip = Area::new(bar.right() - width, bar.y, width, bar.height);
     let shape = Shape::rect(chip, pen.px(CHIP_RADIUS)).fill(Colour::owner(colour));
-    part.add(
-        shape
-            .stroke(Colour::owner_line(colour), 1)
-            .dashes(3, 3)
-            .class("target"),
-    );
+    part.add(shape.stroke(Colour::owner_line(colour), 1).dashes(3, 3).class("target"));
     part.add(text.centred().at(chip.centre_x(), chip.centre_y()));
     chip.x
 }
@@ -324,11 +286,7 @@ fn notes(pen: Pen, row: &Row<'_>) -> Vec<Text> {
     match row.gap {
         Some(ms @ MARKED_GAP_MS_MIN..) if !row.is_open => forms.map(|key| gap(key, ms)).collect(),
         _ if row.state.is_stalled && row.state.owners.len() == 1 => {
-            vec![
-                pen.say(keys::GROUP_FIGURE_STALLED)
-                    .bold()
-                    .colour(Colour::WARNING),
-            ]
+            vec![pen.say(keys::GROUP_FIGURE_STALLED).bold().colour(Colour::WARNING)]
         }
         _ => Vec::new(),
     }
@@ -342,10 +300,7 @@ fn connect(
     cards: &[(&Member, Area)],
     figure: &mut Figure,
 ) {
-    let from = (
-        place.right() + canvas.pen.px(CONNECTOR_GAP),
-        place.centre_y(),
-    );
+    let from = (place.right() + canvas.pen.px(CONNECTOR_GAP), place.centre_y());
     for (member, card) in cards.iter().filter(|(_, card)| card.x > from.0) {
         // The coordinator keeps the partitions of a member that has ended without leaving.
         let is_reserved =

@@ -17,10 +17,7 @@ impl Pen {
     pub fn new(frame: Frame, (width, height): (i32, i32), most: i32) -> Self {
         let share = |room: i32, length: i32| room.saturating_mul(100) / length.max(1);
         let zoom = share(frame.width, width).min(share(frame.height, height));
-        Self {
-            frame,
-            zoom: zoom.clamp(100, most),
-        }
+        Self { frame, zoom: zoom.clamp(100, most) }
     }
 
     pub const fn px(self, length: i32) -> i32 {

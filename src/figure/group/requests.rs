@@ -57,25 +57,15 @@ pub(super) fn held(api: ApiKey) -> Message {
 
 pub(super) fn draw(canvas: &Canvas<'_>, cards: &[(&Member, Area)], coordinator: Area) -> Figure {
     let (pen, now) = (canvas.pen, canvas.options.now);
-    let left = cards
-        .first()
-        .map_or(coordinator.x, |(_, card)| card.right());
-    let lane = Area::new(
-        left,
-        coordinator.y,
-        coordinator.x - left,
-        coordinator.height,
-    );
+    let left = cards.first().map_or(coordinator.x, |(_, card)| card.right());
+    let lane = Area::new(left, coordinator.y, coordinator.x - left, coordinator.height);
     let mut figure = Figure::new(Subject::Picture, lane);
     let is_roomy = lane.height >= px(cards.len()) * pen.px(LOOKUP_HEIGHT);
     for (member, card) in cards {
         let (y, Some(traffic)) = (card.centre_y(), traffic(canvas, member)) else {
             continue;
         };
-        let lookup = member
-            .last_lookup
-            .as_ref()
-            .filter(|(_, at)| now < at + TRAVEL_MS);
+        let lookup = member.last_lookup.as_ref().filter(|(_, at)| now < at + TRAVEL_MS);
         let is_quiet = matches!(traffic, Traffic::Nothing | Traffic::NoCoordinator);
         match lookup.map(|(broker, _)| broker) {
             _ if !canvas.state.shows(Part::Requests) => {
@@ -95,16 +85,10 @@ pub(super) fn draw(canvas: &Canvas<'_>, cards: &[(&Member, Area)], coordinator: 
 /// The traffic to draw for a consumer, or `None` if it has ended and is no longer a member.
 fn traffic(canvas: &Canvas<'_>, member: &Member) -> Option<Traffic> {
     let (state, now) = (canvas.state, canvas.options.now);
-    let request = member
-        .last_request
-        .filter(|request| now < request.arrives_at + TRAVEL_MS);
+    let request = member.last_request.filter(|request| now < request.arrives_at + TRAVEL_MS);
     let error = request.and_then(|request| request.error);
     let has_ended = member.activity.has_ended();
-    if !state
-        .coordinator
-        .as_ref()
-        .is_some_and(|(_, is_running)| *is_running)
-    {
+    if !state.coordinator.as_ref().is_some_and(|(_, is_running)| *is_running) {
         if has_ended {
             return None;
         }
@@ -115,12 +99,7 @@ fn traffic(canvas: &Canvas<'_>, member: &Member) -> Option<Traffic> {
         });
     }
     let is_own = |client: &Option<Arc<str>>| client.as_ref() == Some(&member.id);
-    if let Some(phase) = state
-        .focus
-        .phase
-        .as_ref()
-        .filter(|phase| now < phase.at + TRAVEL_MS)
-    {
+    if let Some(phase) = state.focus.phase.as_ref().filter(|phase| now < phase.at + TRAVEL_MS) {
         match (phase.kind, &phase.trigger, &phase.event) {
             (PhaseKind::Request | PhaseKind::Commit, Some(Trigger::Request { api, client }), _)
                 if is_own(client) =>
@@ -146,9 +125,7 @@ fn traffic(canvas: &Canvas<'_>, member: &Member) -> Option<Traffic> {
         GroupType::Classic => ApiKey::Heartbeat,
         GroupType::Consumer => ApiKey::ConsumerGroupHeartbeat,
     };
-    let since = member
-        .session
-        .and_then(|session| session.since_heartbeat(now));
+    let since = member.session.and_then(|session| session.since_heartbeat(now));
     Some(match (member.held, error, request, since) {
         _ if is_own(&state.focus.next_sender) => Traffic::Nothing,
         (Some(api), ..) => Traffic::Held(api),
@@ -236,19 +213,15 @@ fn draw_traffic(canvas: &Canvas<'_>, traffic: Traffic, y: i32, figure: &mut Figu
     let text = |label: &str| pen.text(label).colour(ink).bold_if(is_strong).centred();
     // An error code or API name that is too long continues below the line.
     let breaks = label.match_indices('_').map(|(index, _)| index + 1);
-    let breaks = [label.len()]
-        .into_iter()
-        .chain(breaks)
-        .chain(label.find("Heartbeat"));
+    let breaks = [label.len()].into_iter().chain(breaks).chain(label.find("Heartbeat"));
     let mut halves = breaks.filter_map(|index| label.split_at_checked(index));
     let fits = |half: &str| text(half).width() <= lane.width - LABEL_MARGINS_WIDTH;
     let fallback = match traffic {
         Traffic::Error(_) => &pen.frame.say(keys::GROUP_FIGURE_ERROR),
         _ => &label,
     };
-    let (above, below) = halves
-        .find(|(above, below)| fits(above) && fits(below))
-        .unwrap_or((fallback.as_str(), ""));
+    let (above, below) =
+        halves.find(|(above, below)| fits(above) && fits(below)).unwrap_or((fallback.as_str(), ""));
     for (half, side) in [(above, -1), (below, 1)] {
         let shape = text(half).at(lane.centre_x(), y + side * pen.px(LABEL_LIFT));
         if !half.is_empty() {
@@ -270,17 +243,9 @@ fn draw_lookup(canvas: &Canvas<'_>, broker: &str, y: i32, figure: &mut Figure) {
         height,
     );
     let line = Line::straight((lane.x + 1, chip.centre_y()), (chip.x - 2, chip.centre_y()));
-    figure
-        .shapes
-        .extend(line.style(Colour::ACCENT, 2).arrow("lookup"));
+    figure.shapes.extend(line.style(Colour::ACCENT, 2).arrow("lookup"));
     figure.add(Shape::rect(chip, CHIP_RADIUS).fill(Colour::ACCENT_SOFT));
     figure.add(name.at(chip.centre_x(), chip.centre_y()));
-    let label = pen
-        .text(ApiKey::FindCoordinator.as_str())
-        .colour(Colour::ACCENT);
-    figure.add(
-        label
-            .centred()
-            .at(lane.centre_x(), y - pen.px(LOOKUP_LABEL_LIFT)),
-    );
+    let label = pen.text(ApiKey::FindCoordinator.as_str()).colour(Colour::ACCENT);
+    figure.add(label.centred().at(lane.centre_x(), y - pen.px(LOOKUP_LABEL_LIFT)));
 }

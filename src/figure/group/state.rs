@@ -58,12 +58,7 @@ pub(super) enum Source {
     /// A group of a simulation.
     Simulated(Arc<Simulation>, Arc<str>),
     /// Admin tables. What they do not show is unknown, not absent.
-    Described {
-        summary: Message,
-        shows_coordinator: bool,
-        shows_owners: bool,
-        shows_members: bool,
-    },
+    Described { summary: Message, shows_coordinator: bool, shows_owners: bool, shows_members: bool },
 }
 
 impl Source {
@@ -149,9 +144,7 @@ impl GroupState {
         let (cluster, system) = (simulation.cluster(), simulation.system());
         let resident = cluster.resident_group(id);
         let all = simulation.clients().iter().map(|(_, consumer)| consumer);
-        let consumers: Vec<_> = all
-            .filter(|consumer| *consumer.settings().group == *id)
-            .collect();
+        let consumers: Vec<_> = all.filter(|consumer| *consumer.settings().group == *id).collect();
         let (mut members, names) =
             members(&simulation, id, &consumers, resident.as_deref(), observed);
         let mut partitions = partitions(&simulation, &consumers, resident.as_deref(), &names);
@@ -159,9 +152,7 @@ impl GroupState {
             .iter_mut()
             .filter(|member| !member.is_simulated && member.activity == Activity::Reading)
         {
-            if partitions
-                .iter()
-                .all(|partition| partition.assigned.as_ref() != Some(&member.id))
+            if partitions.iter().all(|partition| partition.assigned.as_ref() != Some(&member.id))
                 && !partitions.is_empty()
             {
                 member.activity = Activity::Idle;
@@ -173,9 +164,7 @@ impl GroupState {
         if members.len() > MEMBER_ROWS_MAX {
             members.sort_by_key(Member::is_gone);
         }
-        let is_fenced = members
-            .iter()
-            .any(|member| member.activity == Activity::Fenced);
+        let is_fenced = members.iter().any(|member| member.activity == Activity::Fenced);
         let (states, trigger) = last_transition(events, id, cluster.group_state(id));
         let generation = resident.as_ref().map(|group| group.generation());
         drop(resident);
@@ -188,10 +177,7 @@ impl GroupState {
             other_partitions: (0, 0),
             shows_member_ids: is_fenced || shares_a_member_id(&simulation, id),
             coordinator: cluster.coordinator(id).map(|broker| {
-                (
-                    broker.into(),
-                    cluster.live_brokers().iter().any(|live| **live == *broker),
-                )
+                (broker.into(), cluster.live_brokers().iter().any(|live| **live == *broker))
             }),
             group_type: inspect::group_type(system, events, id),
             generation,
@@ -223,12 +209,9 @@ impl GroupState {
         let rows = (PARTITION_ROWS_MAX / 2, rows);
         collapse(partitions, others, rows, PartitionState::has_problem);
         let cards = (MEMBER_ROWS_MAX / 2, cards);
-        collapse(
-            &mut self.members,
-            &mut self.other_members,
-            cards,
-            |member| member.activity > Activity::Idle && !member.is_gone(),
-        );
+        collapse(&mut self.members, &mut self.other_members, cards, |member| {
+            member.activity > Activity::Idle && !member.is_gone()
+        });
     }
 
     pub(super) fn has_targets(&self) -> bool {
@@ -289,9 +272,7 @@ pub(super) fn shares_a_member_id(simulation: &Simulation, group: &str) -> bool {
     let running = all
         .filter(|consumer| *consumer.settings().group == *group && consumer.state() != State::Dead);
     let mut seen = BTreeSet::new();
-    running
-        .map(Consumer::member_id)
-        .any(|id| !id.is_empty() && !seen.insert(id))
+    running.map(Consumer::member_id).any(|id| !id.is_empty() && !seen.insert(id))
 }
 
 /// Keeps at most `rows` rows in their order, one of them for the count of the `others`.
@@ -327,14 +308,9 @@ fn members(
 ) -> (Vec<Member>, BTreeMap<Arc<str>, Arc<str>>) {
     let view = CoordinatorView::new(simulation.system(), id);
     let sessions = inspect::session_ends(simulation.system(), id);
-    let known = group
-        .map(ResidentGroup::members)
-        .unwrap_or_default()
-        .into_iter();
+    let known = group.map(ResidentGroup::members).unwrap_or_default().into_iter();
     let mut known: BTreeMap<_, _> = known.map(|member| (member.id.clone(), member)).collect();
-    let leader = group
-        .and_then(ResidentGroup::leader)
-        .filter(|leader| !leader.is_empty());
+    let leader = group.and_then(ResidentGroup::leader).filter(|leader| !leader.is_empty());
     let (mut members, mut names) = (Vec::new(), BTreeMap::new());
     for consumer in consumers {
         let (settings, activity) = (consumer.settings(), view.activity(consumer));
@@ -344,22 +320,14 @@ fn members(
             member.client_id == client_id && member.pending_request.is_some()
         };
         let member_id = if consumer.member_id().is_empty() {
-            known
-                .values()
-                .find(is_joining)
-                .map(|member| member.id.clone())
-                .unwrap_or_default()
+            known.values().find(is_joining).map(|member| member.id.clone()).unwrap_or_default()
         } else {
             consumer.member_id().clone()
         };
-        let held = known
-            .remove(&member_id)
-            .and_then(|member| member.pending_request);
+        let held = known.remove(&member_id).and_then(|member| member.pending_request);
         let is_cut_off = simulation.clients().is_cut_off(consumer);
-        let beats = matches!(
-            activity,
-            Activity::Reading | Activity::Idle | Activity::Stalled
-        ) && !is_cut_off;
+        let beats = matches!(activity, Activity::Reading | Activity::Idle | Activity::Stalled)
+            && !is_cut_off;
         let poll_interval = Millis::from(settings.max_poll_interval_ms);
         members.push(Member {
             id: consumer.id().clone(),
@@ -446,13 +414,9 @@ fn partitions(
     group: Option<&dyn ResidentGroup>,
     names: &BTreeMap<Arc<str>, Arc<str>>,
 ) -> Vec<PartitionState> {
-    let (assigned, target) = group
-        .map(|group| assignments(group, names))
-        .unwrap_or_default();
-    let mut topics: Vec<_> = consumers
-        .iter()
-        .flat_map(|consumer| consumer.subscription())
-        .collect();
+    let (assigned, target) = group.map(|group| assignments(group, names)).unwrap_or_default();
+    let mut topics: Vec<_> =
+        consumers.iter().flat_map(|consumer| consumer.subscription()).collect();
     topics.extend(assigned.keys().map(|partition| partition.topic.clone()));
     super::sort_for_colours(&mut topics);
     let mut owners = BTreeMap::<_, Vec<_>>::new();
@@ -471,16 +435,10 @@ fn partitions(
             owners: if consumers.is_empty() {
                 assigned.into_iter().cloned().collect()
             } else {
-                readers
-                    .iter()
-                    .map(|consumer| consumer.id().clone())
-                    .collect()
+                readers.iter().map(|consumer| consumer.id().clone()).collect()
             },
             is_stalled: readers.iter().any(|consumer| !consumer.is_processing()),
-            target: target
-                .get(&partition)
-                .filter(|target| Some(*target) != assigned)
-                .cloned(),
+            target: target.get(&partition).filter(|target| Some(*target) != assigned).cloned(),
             assigned: assigned.cloned(),
             lag: None,
             partition,
@@ -500,13 +458,8 @@ fn assignments(
                topic: &Arc<str>,
                indexes: &mut dyn Iterator<Item = &i32>| {
         for (partition, name) in indexes.zip(names.get(member).into_iter().cycle()) {
-            assignment.insert(
-                Partition {
-                    topic: topic.clone(),
-                    partition: *partition,
-                },
-                name.clone(),
-            );
+            assignment
+                .insert(Partition { topic: topic.clone(), partition: *partition }, name.clone());
         }
     };
     let add_all = |assignment: &mut Assignment, member: &str, topics: &TopicPartitions| {
@@ -539,11 +492,7 @@ fn add_last_requests(simulation: &Simulation, coordinator: Option<&str>, members
             .and_then(|consumer| consumer.settings().client_id.as_ref())
             .unwrap_or(&member.id);
         let requests = || {
-            let recent = simulation
-                .network()
-                .requests()
-                .rev()
-                .take(REQUESTS_SEARCHED);
+            let recent = simulation.network().requests().rev().take(REQUESTS_SEARCHED);
             recent.filter(|sent| sent.client == *client)
         };
         member.last_lookup = requests()

@@ -86,9 +86,7 @@ pub fn of_group(run: &Run, group: &str) -> BTreeMap<(Arc<str>, i32), PartitionOf
     let consumers = simulation.clients().iter().map(|(_, consumer)| consumer);
     for consumer in consumers.filter(|consumer| *consumer.settings().group == *group) {
         for (partition, position) in consumer.positions().offsets(simulation.now()) {
-            let row = rows
-                .entry((partition.topic, partition.partition))
-                .or_default();
+            let row = rows.entry((partition.topic, partition.partition)).or_default();
             row.position = row.position.max(Some(position));
         }
     }
@@ -99,10 +97,7 @@ pub fn of_group(run: &Run, group: &str) -> BTreeMap<(Arc<str>, i32), PartitionOf
             for (key, offset) in offsets.file.iter().flatten().flat_map(in_file) {
                 rows.entry(key).or_default().stored = Some(offset);
             }
-            memory_rows(
-                offsets.memory.as_deref().unwrap_or_default(),
-                &offsets.pending,
-            )
+            memory_rows(offsets.memory.as_deref().unwrap_or_default(), &offsets.pending)
         }
         System::Kafka(_) => {
             let resident = simulation.cluster().resident_group(group);
@@ -113,10 +108,8 @@ pub fn of_group(run: &Run, group: &str) -> BTreeMap<(Arc<str>, i32), PartitionOf
     };
     for (key, known) in memory {
         let row = rows.entry(key).or_default();
-        (row.committed, row.pending) = (
-            known.committed,
-            known.pending.last().map(|(_, offset)| *offset),
-        );
+        (row.committed, row.pending) =
+            (known.committed, known.pending.last().map(|(_, offset)| *offset));
     }
     rows
 }
@@ -124,17 +117,15 @@ pub fn of_group(run: &Run, group: &str) -> BTreeMap<(Arc<str>, i32), PartitionOf
 fn history(run: &Run, group: &str) -> BTreeMap<(Arc<str>, i32), PartitionOffsets> {
     let is_load = |event: &Event| event.rule.as_str() == LOAD_OFFSETS.id;
     let by_clients = commits(run.events().iter().filter(|event| !is_load(event)), group);
-    let rows = commits(run.events(), group)
-        .into_iter()
-        .map(|(partition, commits)| {
-            let row = PartitionOffsets {
-                stored: commits.last().and_then(|last| last.offset),
-                history: commits.iter().filter_map(|commit| commit.offset).collect(),
-                last_commit: (by_clients.get(&partition)).and_then(|own| own.last()?.offset),
-                ..PartitionOffsets::default()
-            };
-            ((partition.topic, partition.partition), row)
-        });
+    let rows = commits(run.events(), group).into_iter().map(|(partition, commits)| {
+        let row = PartitionOffsets {
+            stored: commits.last().and_then(|last| last.offset),
+            history: commits.iter().filter_map(|commit| commit.offset).collect(),
+            last_commit: (by_clients.get(&partition)).and_then(|own| own.last()?.offset),
+            ..PartitionOffsets::default()
+        };
+        ((partition.topic, partition.partition), row)
+    });
     rows.collect()
 }
 
@@ -165,10 +156,8 @@ pub fn draw(frame: Frame, run: &Run, group: &str, title: Option<&str>) -> Figure
         },
     ];
     let requests = takeover::first_requests(run, group, coordinator);
-    let is_rejoining = run
-        .consumers(group)
-        .iter()
-        .any(|consumer| consumer.activity == Activity::Joining);
+    let is_rejoining =
+        run.consumers(group).iter().any(|consumer| consumer.activity == Activity::Joining);
     let design_height = DESIGN_HEADER_HEIGHT
         + takeover::ROW_HEIGHT * px(requests.len())
         + DESIGN_ROW_HEIGHT * px(rows.len().min(ROWS_MAX));
@@ -178,27 +167,14 @@ pub fn draw(frame: Frame, run: &Run, group: &str, title: Option<&str>) -> Figure
     let gap = pen.px(if is_compact { COMPACT_GAP } else { GAP });
     let name =
         |(topic, partition): &(Arc<str>, i32)| pen.text(format!("{}/{partition}", shown(topic)));
-    let widest = rows
-        .keys()
-        .take(ROWS_MAX)
-        .map(|key| name(key).width())
-        .max();
+    let widest = rows.keys().take(ROWS_MAX).map(|key| name(key).width()).max();
     let label_width = widest.unwrap_or_default().min(frame.width / 4) + gap / 2;
     let room = frame.width - 2 * padding - label_width - 2 * gap;
     let has_wide_log = is_kafka && frame.width > COMPACT_WIDTH;
     let narrow = room / if has_wide_log { 4 } else { 3 };
     let column = |index: i32, y, height| {
-        let width = if index == 2 {
-            room - 2 * narrow
-        } else {
-            narrow
-        };
-        Area::new(
-            padding + label_width + index * (narrow + gap),
-            y,
-            width,
-            height,
-        )
+        let width = if index == 2 { room - 2 * narrow } else { narrow };
+        Area::new(padding + label_width + index * (narrow + gap), y, width, height)
     };
     let headings = Vec::from_iter((0..).zip(headings).map(|(index, heading)| {
         let area = column(index, 0, 0);
@@ -257,10 +233,8 @@ pub fn draw(frame: Frame, run: &Run, group: &str, title: Option<&str>) -> Figure
         ));
     }
     for (index, (key, row)) in (0..).zip(rows.iter().take(count)) {
-        let mut part = Figure::new(
-            Subject::Picture,
-            Area::new(0, top + index * pitch, frame.width, pitch),
-        );
+        let mut part =
+            Figure::new(Subject::Picture, Area::new(0, top + index * pitch, frame.width, pitch));
         let y = part.area.centre_y();
         let [position, memory, stored] =
             [0, 1, 2].map(|index| column(index, y - height / 2, height));
@@ -290,11 +264,7 @@ pub fn draw(frame: Frame, run: &Run, group: &str, title: Option<&str>) -> Figure
         part.description = format!("{}: {}", name(key).plain(), texts.join(", "));
         figure.parts.push(part);
     }
-    figure.add(around(
-        note(count),
-        padding,
-        area.bottom() - bottom(count) / 2,
-    ));
+    figure.add(around(note(count), padding, area.bottom() - bottom(count) / 2));
     figure.description = frame.say(Message::new(keys::OFFSETS_FIGURE).with("group", shown(group)));
     figure
 }
@@ -315,20 +285,14 @@ fn draw_stored(
         let text = text.with("offset", number(row.due()));
         return cell(pen, area, pen.frame.say(text), Look::Lost, part);
     }
-    let widest = pen
-        .text(number(row.history.iter().max().copied()))
-        .bold()
-        .width();
+    let widest = pen.text(number(row.history.iter().max().copied())).bold().width();
     let pitch = (widest + pen.px(RECORD_PADDING)).max(pen.px(RECORD_WIDTH));
     let records = if is_log { slots(area.width, pitch) } else { 1 };
     let room = records.saturating_sub(1);
     let older = row.history.iter().rev().skip(1).take(room).rev();
     let mut place = area;
     for offset in older {
-        let record = Area {
-            width: pitch - RECORD_GAP,
-            ..place
-        };
+        let record = Area { width: pitch - RECORD_GAP, ..place };
         cell(pen, record, number(Some(*offset)), Look::Absent, part);
         place = Area::new(place.x + pitch, area.y, place.width - pitch, area.height);
     }
@@ -354,38 +318,24 @@ fn cell(pen: Pen, area: Area, text: String, look: Look, part: &mut Figure) -> St
     let shape = Shape::rect(area, pen.px(CHIP_RADIUS)).class("offset");
     let outlined = |fill, line| shape.clone().fill(fill).stroke(line, 1);
     let (shape, ink) = match look {
-        Look::Absent => (
-            outlined(Colour::SURFACE, Colour::OUTLINE).dashed(),
-            Colour::DIM,
-        ),
+        Look::Absent => (outlined(Colour::SURFACE, Colour::OUTLINE).dashed(), Colour::DIM),
         Look::Present => (shape.clone().fill(Colour::SUNKEN), Colour::INK),
-        Look::Pending => (
-            outlined(Colour::WARNING_SOFT, Colour::WARNING_LINE).dashed(),
-            Colour::WARNING,
-        ),
-        Look::Lost => (
-            outlined(Colour::ERROR_SOFT, Colour::ERROR_LINE).class("lost"),
-            Colour::ERROR,
-        ),
+        Look::Pending => {
+            (outlined(Colour::WARNING_SOFT, Colour::WARNING_LINE).dashed(), Colour::WARNING)
+        }
+        Look::Lost => {
+            (outlined(Colour::ERROR_SOFT, Colour::ERROR_LINE).class("lost"), Colour::ERROR)
+        }
     };
     part.add(shape);
-    let label = pen
-        .text(&text)
-        .bold_if(look != Look::Absent)
-        .colour(ink)
-        .centred();
-    let large = whole(
-        label.clone().size(pen.px(OFFSET_SIZE)),
-        area.width - pen.px(CELL_MARGINS_WIDTH),
-        1,
-    );
+    let label = pen.text(&text).bold_if(look != Look::Absent).colour(ink).centred();
+    let large =
+        whole(label.clone().size(pen.px(OFFSET_SIZE)), area.width - pen.px(CELL_MARGINS_WIDTH), 1);
     let label = large.unwrap_or_else(|| label.wrap(area.width - CELL_MARGINS_WIDTH_MIN, 2));
     part.add(around(label, area.centre_x(), area.centre_y()));
     text
 }
 
 fn number(offset: Option<i64>) -> String {
-    offset
-        .and_then(|offset| u64::try_from(offset).ok())
-        .map_or_else(|| "–".to_owned(), grouped)
+    offset.and_then(|offset| u64::try_from(offset).ok()).map_or_else(|| "–".to_owned(), grouped)
 }

@@ -27,11 +27,7 @@ pub(super) fn first_requests(run: &Run, group: &str, coordinator: Option<&str>) 
         return Vec::new();
     }
     let (mut since_takeover, mut loaded_by) = (None, None);
-    for event in run
-        .events()
-        .iter()
-        .filter(|event| event.group.as_deref() == Some(group))
-    {
+    for event in run.events().iter().filter(|event| event.group.as_deref() == Some(group)) {
         let request = match event.what {
             EventKind::OffsetsStored { .. } if event.rule.as_str() == LOAD_OFFSETS.id => {
                 loaded_by = Some(&event.because);
@@ -48,9 +44,8 @@ pub(super) fn first_requests(run: &Run, group: &str, coordinator: Option<&str>) 
             |other: &Request| (*other == Request::Join) == (request == Request::Join);
         if event.broker.as_deref() != coordinator {
             since_takeover = Some(Vec::new());
-        } else if let Some(requests) = since_takeover
-            .as_mut()
-            .filter(|requests| !requests.iter().any(is_same_kind))
+        } else if let Some(requests) =
+            since_takeover.as_mut().filter(|requests| !requests.iter().any(is_same_kind))
         {
             requests.push(request);
         }
@@ -65,11 +60,7 @@ pub(super) fn draw(
     [consumer, memory, file]: [Area; 3],
 ) -> Figure {
     let (name, effect, colour) = match (request, index) {
-        (Request::Commit, 0) => (
-            "OffsetCommit",
-            keys::OFFSETS_FIGURE_OVERWRITES,
-            Colour::ERROR,
-        ),
+        (Request::Commit, 0) => ("OffsetCommit", keys::OFFSETS_FIGURE_OVERWRITES, Colour::ERROR),
         (Request::Commit, _) => ("OffsetCommit", keys::OFFSETS_FIGURE_WRITES, Colour::ACCENT),
         (Request::LoadingCommit, _) => {
             ("OffsetCommit", keys::OFFSETS_FIGURE_REREADS, Colour::ACCENT)
@@ -79,28 +70,18 @@ pub(super) fn draw(
     let sent = Message::new(keys::OFFSETS_FIGURE_REQUEST)
         .with("number", u64_of(index + 1))
         .with("request", name);
-    let mut figure = Figure::new(
-        Subject::Picture,
-        Area {
-            width: file.right() - consumer.x,
-            ..consumer
-        },
-    );
+    let mut figure =
+        Figure::new(Subject::Picture, Area { width: file.right() - consumer.x, ..consumer });
     figure.description = format!("{} {}", pen.frame.say(sent.clone()), pen.frame.say(effect));
     let (middle, y) = (memory.centre_x(), consumer.bottom() - pen.px(LABEL_GAP));
     let storage = match request {
         Request::Commit | Request::LoadingCommit => (middle + LABEL_GAP, file.centre_x()),
         Request::Join => (file.centre_x(), middle + LABEL_GAP),
     };
-    for (label, (from, to)) in [
-        (sent, (consumer.centre_x(), middle - LABEL_GAP)),
-        (effect.into(), storage),
-    ] {
-        figure.shapes.extend(
-            Line::straight((from, y), (to, y))
-                .style(colour, 2)
-                .arrow("request"),
-        );
+    for (label, (from, to)) in
+        [(sent, (consumer.centre_x(), middle - LABEL_GAP)), (effect.into(), storage)]
+    {
+        figure.shapes.extend(Line::straight((from, y), (to, y)).style(colour, 2).arrow("request"));
         let text = pen.say(label).bold().colour(colour).centred();
         // A label that is longer than its arrow grows away from the other.
         let half = text.width().midpoint(LABEL_GAP);

@@ -28,10 +28,8 @@ pub(super) fn draw(plot: &Plot<'_>, traced: Option<usize>, strokes: &mut Strokes
             strokes.band(Kind::Stays, (step.end, step.next), top, height);
         }
         let old_y = traced_y;
-        if let Some((change, _)) = step
-            .changes
-            .iter()
-            .find(|(change, _)| Some(change.group) == traced)
+        if let Some((change, _)) =
+            step.changes.iter().find(|(change, _)| Some(change.group) == traced)
         {
             traced_y = change.to.map(|lane| rows.centre(rows.row_of(lane)));
         }
@@ -45,10 +43,7 @@ pub(super) fn draw(plot: &Plot<'_>, traced: Option<usize>, strokes: &mut Strokes
     for (state, edges) in plot.stretches() {
         let Some(edges) = edges else { continue };
         for row in 0..rows.len() {
-            let lanes = rows
-                .lanes(row)
-                .iter()
-                .filter(|lane| !state.is_serving(**lane));
+            let lanes = rows.lanes(row).iter().filter(|lane| !state.is_serving(**lane));
             if let count @ 1.. = lanes.map(|lane| state.count(*lane)).sum::<usize>() {
                 let height = rows.thickness(count).max(HARM_HEIGHT_MIN);
                 strokes.band(Kind::Outage, edges, rows.centre(row) - height / 2, height);
@@ -64,45 +59,27 @@ fn pauses(plot: &Plot<'_>, strokes: &mut Strokes) {
     let (rows, placement) = (&plot.rows, &plot.track.placement);
     let mut sides = BTreeMap::<_, Vec<_>>::new();
     for pause in &placement.pauses {
-        let changes = placement
-            .states
-            .get(pause.state)
-            .map_or(&[][..], |state| &state.changes);
-        let index = changes
-            .binary_search_by_key(&pause.group, |change| change.group)
-            .ok();
+        let changes = placement.states.get(pause.state).map_or(&[][..], |state| &state.changes);
+        let index = changes.binary_search_by_key(&pause.group, |change| change.group).ok();
         let from = index.and_then(|index| changes.get(index)?.from);
         let row = rows.row_of(pause.lane);
         let is_on_top = from.is_none_or(|lane| rows.row_of(lane) < row);
         sides.entry((row, is_on_top)).or_default().push(pause);
     }
     for ((row, is_on_top), pauses) in sides {
-        let open = pauses
-            .iter()
-            .filter(|pause| pause.is_open && !pause.time.is_empty())
-            .count();
+        let open = pauses.iter().filter(|pause| pause.is_open && !pause.time.is_empty()).count();
         let overhang =
             (open > 0).then(|| (plot.edges(&(placement.end..placement.end), true), open));
-        for ((left, right), count) in columns(plot.scale, pauses.into_iter())
-            .into_iter()
-            .chain(overhang)
+        for ((left, right), count) in
+            columns(plot.scale, pauses.into_iter()).into_iter().chain(overhang)
         {
-            let steps = plot
-                .steps
-                .iter()
-                .skip(plot.steps.partition_point(|step| step.next <= left));
+            let steps =
+                plot.steps.iter().skip(plot.steps.partition_point(|step| step.next <= left));
             for step in steps.take_while(|step| step.start < right) {
-                let ((top, whole), height) = (
-                    rows.band(step.state, row),
-                    rows.thickness(count).max(HARM_HEIGHT_MIN),
-                );
+                let ((top, whole), height) =
+                    (rows.band(step.state, row), rows.thickness(count).max(HARM_HEIGHT_MIN));
                 let y = if is_on_top { top } else { top + whole - height };
-                strokes.band(
-                    Kind::Pause,
-                    (left.max(step.start), right.min(step.next)),
-                    y,
-                    height,
-                );
+                strokes.band(Kind::Pause, (left.max(step.start), right.min(step.next)), y, height);
             }
         }
     }
@@ -116,13 +93,10 @@ pub(super) fn levels<'p>(pauses: impl Iterator<Item = &'p Pause>) -> Vec<(Range<
         *changes.entry(pause.time.end).or_default() -= 1;
     }
     let mut count = 0;
-    let levels = changes
-        .iter()
-        .zip(changes.keys().skip(1))
-        .map(|((start, change), end)| {
-            count += change;
-            (*start..*end, count.unsigned_abs())
-        });
+    let levels = changes.iter().zip(changes.keys().skip(1)).map(|((start, change), end)| {
+        count += change;
+        (*start..*end, count.unsigned_abs())
+    });
     levels.filter(|(_, count)| *count > 0).collect()
 }
 
@@ -159,18 +133,15 @@ fn ribbons(
             .entry((from, from, Kind::Stays))
             .and_modify(|stay| *stay = stay.saturating_sub(*count));
         if let Some(to) = to {
-            *flows
-                .entry((from, to, if from == to { Kind::Stays } else { *kind }))
-                .or_default() += count;
+            *flows.entry((from, to, if from == to { Kind::Stays } else { *kind })).or_default() +=
+                count;
         }
     }
     let (mut left, mut arrived) = (vec![0; rows.len()], vec![0; rows.len()]);
     for ((from, to, kind), count) in flows.into_iter().filter(|(_, count)| *count > 0) {
         let height = rows.thickness(count).max(1);
         let stacked = |sums: &mut [usize], state, row: usize| {
-            let above = sums
-                .get_mut(row)
-                .map_or(0, |sum| std::mem::replace(sum, *sum + count));
+            let above = sums.get_mut(row).map_or(0, |sum| std::mem::replace(sum, *sum + count));
             let (top, whole) = rows.band(state, row);
             top + rows.thickness(above).min(whole - height).max(0)
         };

@@ -43,18 +43,12 @@ fn costs_of(track: &Track) -> Vec<Cost> {
             lane: outage.lane,
             time: outage.time.clone(),
             ms: length(&outage.time),
-            label: if is_open {
-                keys::PLACEMENT_OUTAGE_OPEN
-            } else {
-                keys::PLACEMENT_OUTAGE
-            },
+            label: if is_open { keys::PLACEMENT_OUTAGE_OPEN } else { keys::PLACEMENT_OUTAGE },
         }
     });
     let mut longest = BTreeMap::new();
     for pause in &track.placement.pauses {
-        let known = longest
-            .entry((pause.state, pause.lane, pause.follows_move))
-            .or_insert(pause);
+        let known = longest.entry((pause.state, pause.lane, pause.follows_move)).or_insert(pause);
         *known = std::cmp::max_by_key(pause, *known, |pause| length(&pause.time));
     }
     let mut pauses = Vec::from_iter(longest.into_values());
@@ -64,16 +58,9 @@ fn costs_of(track: &Track) -> Vec<Cost> {
         lane: pause.lane,
         time: pause.time.clone(),
         ms: length(&pause.time),
-        label: if pause.is_open {
-            keys::PLACEMENT_PAUSE_OPEN
-        } else {
-            keys::PLACEMENT_PAUSE
-        },
+        label: if pause.is_open { keys::PLACEMENT_PAUSE_OPEN } else { keys::PLACEMENT_PAUSE },
     });
-    outages
-        .chain(pauses)
-        .filter(|cost| cost.ms >= LABELLED_MS_MIN && track.is_timed)
-        .collect()
+    outages.chain(pauses).filter(|cost| cost.ms >= LABELLED_MS_MIN && track.is_timed).collect()
 }
 
 /// Labels the longest outage and the longest pause of the stretch. A plot of bands has no room, and relies on the legend.
@@ -130,24 +117,13 @@ pub(super) fn costs(frame: Frame, plot: &Plot<'_>) -> Vec<(Kind, Area, Text, &'s
 /// The candidate areas for a label: above, below and after its outage or pause.
 fn places(plot: &Plot<'_>, cost: &Cost, width: i32) -> impl Iterator<Item = Area> + use<> {
     let ((left, right), row) = (plot.scale.edges(&cost.time), plot.rows.row_of(cost.lane));
-    let steps = plot
-        .steps
-        .iter()
-        .filter(|step| step.start < right && left < step.next);
+    let steps = plot.steps.iter().filter(|step| step.start < right && left < step.next);
     let bands = steps.clone().map(|step| plot.rows.band(step.state, row));
     let (top, height) = bands.max_by_key(|(_, height)| *height).unwrap_or_default();
     let curve = steps.map(|step| step.end).fold(left, i32::max);
-    let after = plot
-        .steps
-        .iter()
-        .find(|step| step.start == right)
-        .map_or(right, |step| step.end);
+    let after = plot.steps.iter().find(|step| step.start == right).map_or(right, |step| step.end);
     // The playhead often stands at the move, between the label of an outage and that of a pause.
-    let nearest = if cost.kind == Kind::Outage {
-        right - width
-    } else {
-        curve + 1
-    };
+    let nearest = if cost.kind == Kind::Outage { right - width } else { curve + 1 };
     let xs = [
         nearest,
         (left + right - width) / 2,
@@ -157,16 +133,10 @@ fn places(plot: &Plot<'_>, cost: &Cost, width: i32) -> impl Iterator<Item = Area
         after + 1,
         plot.area.right() - width,
     ];
-    let xs = xs
-        .into_iter()
-        .filter(move |x| *x <= after + 1 && left <= x + width);
+    let xs = xs.into_iter().filter(move |x| *x <= after + 1 && left <= x + width);
     // The label of an outage stands above the outline of the broker that is down.
     let down = lanes::outline(plot, row).0 - LABEL_LIFT;
-    let first = if cost.kind == Kind::Outage {
-        down
-    } else {
-        top - PAUSE_LABEL_LIFT
-    };
+    let first = if cost.kind == Kind::Outage { down } else { top - PAUSE_LABEL_LIFT };
     let centred = plot.rows.centre(row) - TEXT_SIZE / 2;
     let ys = [first, top - LABEL_LIFT, top + height + 1, centred];
     xs.flat_map(move |x| ys.map(|y| Area::new(x, y, width, TEXT_SIZE)))
@@ -182,10 +152,8 @@ const fn overlap(one: Area, other: Area) -> bool {
 /// Whether an area is among the rows, and covers no group, break or curve of a move.
 fn is_empty(plot: &Plot<'_>, area: Area) -> bool {
     let (rows, room) = (&plot.rows, plot.area);
-    let mut steps = plot
-        .steps
-        .iter()
-        .filter(|step| step.start < area.right() && area.x < step.next);
+    let mut steps =
+        plot.steps.iter().filter(|step| step.start < area.right() && area.x < step.next);
     let is_within = room.x <= area.x
         && area.right() <= room.right()
         && room.y - LABEL_OVERHANG_MAX <= area.y
@@ -198,10 +166,7 @@ fn is_empty(plot: &Plot<'_>, area: Area) -> bool {
                 let [one, other] = [from, to].map(|lane| rows.centre(rows.row_of(lane)));
                 one.min(other) < area.bottom() && area.y < one.max(other)
             };
-            let mut moves = step
-                .flows
-                .keys()
-                .filter_map(|(from, to, _)| Some((*from, (*to)?)));
+            let mut moves = step.flows.keys().filter_map(|(from, to, _)| Some((*from, (*to)?)));
             bands.all(|(top, height)| height == 0 || top + height <= area.y || area.bottom() <= top)
                 && (step.end <= area.x || !moves.any(|(from, to)| crosses(from, to)))
         })

@@ -27,21 +27,13 @@ const UNSHARED_BROKERS_MAX: usize = 3;
 pub(super) fn title(frame: Frame, track: &Track) -> Text {
     let title = track.title.clone();
     let title = Text::new(title.unwrap_or_else(|| frame.say(keys::PLACEMENT_TITLE)));
-    title
-        .size(HEADING_SIZE)
-        .bold()
-        .wrap(frame.width - 2 * PADDING, 1)
+    title.size(HEADING_SIZE).bold().wrap(frame.width - 2 * PADDING, 1)
 }
 
 /// The moves and the longest outage of the whole run, for the text equivalent.
 fn totals(track: &Track) -> Option<Message> {
     let moves = track.placement.moves(track.certain());
-    let unserved = track
-        .placement
-        .states
-        .get(track.certain())?
-        .last()?
-        .unserved();
+    let unserved = track.placement.states.get(track.certain())?.last()?.unserved();
     let totals = match track.placement.longest_outage(track.certain()) {
         _ if track.is_timed && unserved > 0 => {
             Message::new(keys::PLACEMENT_TOTALS_OPEN).with("count", u64_of(unserved))
@@ -59,19 +51,9 @@ fn totals(track: &Track) -> Option<Message> {
 /// It has the most groups that pause at once, which is the scale of the strip.
 fn strip_name(frame: Frame, track: &Track) -> Text {
     let most = u64_of(track.most_paused());
-    let room = if frame.width < NARROW_WIDTH {
-        "narrow"
-    } else {
-        "wide"
-    };
+    let room = if frame.width < NARROW_WIDTH { "narrow" } else { "wide" };
 
-    Text::new(
-        frame.say(
-            Message::new(keys::PLACEMENT_STRIP)
-                .with("count", most)
-                .with("room", room),
-        ),
-    )
+    Text::new(frame.say(Message::new(keys::PLACEMENT_STRIP).with("count", most).with("room", room)))
 }
 
 fn others(frame: Frame, count: usize) -> String {
@@ -85,17 +67,9 @@ pub(super) fn name_width(frame: Frame, tracks: &[Track]) -> i32 {
         let unplaced = (placement.peak(lane, 0..placement.states.len()) > 0)
             .then(|| frame.say(keys::PLACEMENT_UNPLACED));
         let shared = (lane > UNSHARED_BROKERS_MAX).then(|| others(frame, lane));
-        placement
-            .brokers
-            .iter()
-            .map(|id| track.broker_name(id))
-            .chain(unplaced)
-            .chain(shared)
+        placement.brokers.iter().map(|id| track.broker_name(id)).chain(unplaced).chain(shared)
     });
-    let widest = names
-        .map(|name| Text::new(name).width())
-        .max()
-        .unwrap_or_default();
+    let widest = names.map(|name| Text::new(name).width()).max().unwrap_or_default();
     let axis = Text::new(frame.say(keys::PLACEMENT_STEP)).width();
     let strips = tracks
         .iter()
@@ -108,10 +82,10 @@ pub(super) fn draw(frame: Frame, plot: &Plot<'_>, figure: &mut Figure) {
     let (track, rows) = (plot.track, &plot.rows);
     let placement = &track.placement;
     let name = |row: usize| match rows.lanes(row) {
-        [only] => placement.brokers.get(*only).map_or_else(
-            || frame.say(keys::PLACEMENT_UNPLACED),
-            |id| track.broker_name(id),
-        ),
+        [only] => placement
+            .brokers
+            .get(*only)
+            .map_or_else(|| frame.say(keys::PLACEMENT_UNPLACED), |id| track.broker_name(id)),
         several => others(frame, several.len()),
     };
     let peak = |row: usize| rows.peak_of(placement, row, track.certain());
@@ -120,10 +94,7 @@ pub(super) fn draw(frame: Frame, plot: &Plot<'_>, figure: &mut Figure) {
     for row in rows.labelled() {
         let brokers = placement.brokers.iter().map(|id| track.broker_name(id));
         let (y, name) = (rows.centre(row), Text::new(name(row)).dim());
-        figure.add(
-            name.fit_among(plot.area.x - PADDING - NAME_GAP, brokers)
-                .at(PADDING, y),
-        );
+        figure.add(name.fit_among(plot.area.x - PADDING - NAME_GAP, brokers).at(PADDING, y));
     }
     let named = |row| format!("{}: {}", name(row), grouped(u64_of(peak(row))));
     let peaks = Vec::from_iter((0..rows.len()).map(named));
@@ -156,11 +127,7 @@ fn draw_strip(frame: Frame, plot: &Plot<'_>, figure: &mut Figure) -> Message {
         0 => text.dim(),
         _ => text.bold().colour(Colour::ERROR),
     };
-    figure.add(
-        style(strip_name(frame, plot.track))
-            .at(PADDING, y)
-            .class("most-paused"),
-    );
+    figure.add(style(strip_name(frame, plot.track)).at(PADDING, y).class("most-paused"));
     let simulated = placement.simulated_since.len();
     let key = match (most, simulated) {
         _ if placement.pauses_since.is_some() => keys::PLACEMENT_PAUSES_DROPPED,
@@ -189,26 +156,15 @@ fn draw_strip(frame: Frame, plot: &Plot<'_>, figure: &mut Figure) -> Message {
 pub(super) fn key(frame: Frame, plots: &[Plot<'_>], traced: Option<&str>) -> Vec<Entry> {
     let text = |key: Key| Text::new(frame.say(key));
     let tracks = || plots.iter().map(|plot| plot.track);
-    let flows = plots
-        .iter()
-        .flat_map(|plot| plot.steps)
-        .flat_map(|step| step.flows.keys());
-    let mut kinds = BTreeSet::from_iter(
-        flows
-            .map(|(.., kind)| *kind)
-            .filter(|kind| *kind != Kind::Stays),
-    );
+    let flows = plots.iter().flat_map(|plot| plot.steps).flat_map(|step| step.flows.keys());
+    let mut kinds =
+        BTreeSet::from_iter(flows.map(|(.., kind)| *kind).filter(|kind| *kind != Kind::Stays));
     let mut outages = tracks().flat_map(|track| &track.outages);
     if outages.any(|outage| !outage.time.is_empty()) {
         kinds.insert(Kind::Outage);
     }
-    let has_pause = tracks().any(|track| {
-        track
-            .placement
-            .pauses
-            .iter()
-            .any(|pause| !pause.time.is_empty())
-    });
+    let has_pause =
+        tracks().any(|track| track.placement.pauses.iter().any(|pause| !pause.time.is_empty()));
     if plots.len() > 1 {
         kinds.insert(Kind::Stays);
     }
@@ -251,10 +207,9 @@ pub(super) fn key(frame: Frame, plots: &[Plot<'_>], traced: Option<&str>) -> Vec
     if plots.iter().any(|plot| risk::is_marked(plot)) {
         entries.insert(0, Entry::new(text(keys::PLACEMENT_KEY_RISK), risk::mark));
     }
-    for (health, key) in [
-        (Health::Dead, keys::PLACEMENT_KEY_DOWN),
-        (Health::Draining, keys::PLACEMENT_KEY_DRAINING),
-    ] {
+    for (health, key) in
+        [(Health::Dead, keys::PLACEMENT_KEY_DOWN), (Health::Draining, keys::PLACEMENT_KEY_DRAINING)]
+    {
         let mut states = tracks().flat_map(|track| &track.placement.states);
         if states.any(|state| state.health.contains(&Some(health))) {
             let paint = move |shape| lanes::paint(health, shape);
@@ -262,19 +217,15 @@ pub(super) fn key(frame: Frame, plots: &[Plot<'_>], traced: Option<&str>) -> Vec
         }
     }
     if tracks().any(|track| track.placement.times_without_broker().next().is_some()) {
-        entries.push(Entry::swatch(
-            text(keys::PLACEMENT_KEY_NO_BROKER),
-            |shape| shape.fill(Colour::ERROR_LINE),
-        ));
+        entries.push(Entry::swatch(text(keys::PLACEMENT_KEY_NO_BROKER), |shape| {
+            shape.fill(Colour::ERROR_LINE)
+        }));
     }
     let line = |centre| Shape::icon(centre, "M-8 0h16");
     let traced = traced.filter(|id| tracks().any(|track| track.placement.index_of(id).is_some()));
     if let Some(id) = traced {
         let symbol = move |centre| line(centre).stroke(Colour::ACCENT, 2);
-        entries.push(Entry::new(
-            Text::name(id).fit(TRACED_NAME_WIDTH_MAX),
-            symbol,
-        ));
+        entries.push(Entry::new(Text::name(id).fit(TRACED_NAME_WIDTH_MAX), symbol));
     }
     if tracks().any(|track| track.preview.is_some()) {
         let symbol = move |centre| line(centre).stroke(Colour::OUTLINE, 2).dashed();

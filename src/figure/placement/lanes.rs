@@ -56,11 +56,8 @@ pub(super) fn draw(plot: &Plot<'_>, figure: &mut Figure) {
         let health = |(state, _): &(&PlacementState, _)| {
             let healths = rows.lanes(row).iter().filter_map(|lane| {
                 // A broker that has left the cluster stays down.
-                let has_left = || {
-                    first_listed
-                        .get(*lane)
-                        .is_some_and(|at| at.is_some_and(|at| at < state.at))
-                };
+                let has_left =
+                    || first_listed.get(*lane).is_some_and(|at| at.is_some_and(|at| at < state.at));
                 (state.health_of(*lane)).or_else(|| has_left().then_some(Health::Dead))
             });
             healths
@@ -78,26 +75,18 @@ pub(super) fn draw(plot: &Plot<'_>, figure: &mut Figure) {
             let (left, right) = plot.edges(&(first.1.start..last.1.end), is_last);
             let (top, height) = outline(plot, row);
             let area = Area::new(left, top, right - left, height);
-            figure.add(
-                paint(health, Shape::rect(area, 4)).class(if health == Health::Dead {
-                    "down"
-                } else {
-                    "draining"
-                }),
-            );
+            figure.add(paint(health, Shape::rect(area, 4)).class(if health == Health::Dead {
+                "down"
+            } else {
+                "draining"
+            }));
         }
     }
 }
 
 pub(super) fn paint(health: Health, ground: Shape) -> Shape {
     match health {
-        Health::Dead => ground
-            .fill(Colour::RAISED)
-            .stroke(Colour::OUTLINE, 1)
-            .dashes(2, 3),
-        _ => ground
-            .fill(Colour::WARNING_SOFT)
-            .stroke(Colour::WARNING, 1)
-            .dashes(1, 3),
+        Health::Dead => ground.fill(Colour::RAISED).stroke(Colour::OUTLINE, 1).dashes(2, 3),
+        _ => ground.fill(Colour::WARNING_SOFT).stroke(Colour::WARNING, 1).dashes(1, 3),
     }
 }

@@ -34,32 +34,20 @@ pub(super) fn draw(
         // A line arrives on the side that it comes from, so that it crosses few others.
         let mut arrivals = Vec::from_iter(&kinds);
         arrivals.sort_by_key(|(group, (_, from, to))| {
-            let y = lines
-                .get(group)
-                .and_then(|line| line.last())
-                .map_or(0, |[_, (_, y)]| *y);
+            let y = lines.get(group).and_then(|line| line.last()).map_or(0, |[_, (_, y)]| *y);
             if from.is_some() && from < to { -y } else { y }
         });
         for (group, (_, from, to)) in arrivals {
             if let Some(order) = to.and_then(|row| orders.get_mut(row)) {
-                order.insert(
-                    if from.is_some() && from < to {
-                        0
-                    } else {
-                        order.len()
-                    },
-                    *group,
-                );
+                order.insert(if from.is_some() && from < to { 0 } else { order.len() }, *group);
             }
         }
         for (row, order) in orders.iter().enumerate() {
             let top = rows.centre(row) - (px(order.len()) - 1) * pitch / 2;
             for (index, group) in order.iter().enumerate() {
                 let (y, line) = (top + px(index) * pitch, lines.entry(*group).or_default());
-                let old_y = line
-                    .last()
-                    .filter(|[_, (x, _)]| *x == step.start)
-                    .map_or(y, |[_, (_, y)]| *y);
+                let old_y =
+                    line.last().filter(|[_, (x, _)]| *x == step.start).map_or(y, |[_, (_, y)]| *y);
                 let kind = kinds.get(group).map_or(Kind::Stays, |(kind, ..)| *kind);
                 let curve = [(step.start, old_y), (step.end, y)];
                 if kinds.get(group).is_some_and(|(_, from, _)| from.is_some()) {
@@ -72,15 +60,9 @@ pub(super) fn draw(
                         _ => {}
                     }
                 }
-                for (kind, piece) in [
-                    (kind, curve),
-                    (Kind::Stays, [(step.end, y), (step.next, y)]),
-                ] {
-                    let kind = if Some(*group) == traced {
-                        Kind::Traced
-                    } else {
-                        kind
-                    };
+                for (kind, piece) in [(kind, curve), (Kind::Stays, [(step.end, y), (step.next, y)])]
+                {
+                    let kind = if Some(*group) == traced { Kind::Traced } else { kind };
                     strokes.line(kind, piece, (step.start, step.next));
                     line.push(piece);
                 }
@@ -92,28 +74,15 @@ pub(super) fn draw(
             if kind == Kind::Pause {
                 // A line is too thin for hatching, so a pause is a band at its group's new place.
                 let height = pitch.clamp(PAUSE_HEIGHT_MIN, PAUSE_HEIGHT_MAX);
-                strokes.band(
-                    kind,
-                    (edges.0.max(x1), edges.1.min(x2)),
-                    y2 - height / 2,
-                    height,
-                );
+                strokes.band(kind, (edges.0.max(x1), edges.1.min(x2)), y2 - height / 2, height);
             } else {
                 strokes.line(kind, [(x1, y1), (x2, y2)], edges);
             }
         }
     };
     let placement = &plot.track.placement;
-    for pause in placement
-        .pauses
-        .iter()
-        .filter(|pause| !pause.time.is_empty())
-    {
-        paint(
-            Kind::Pause,
-            pause.group,
-            plot.edges(&pause.time, pause.is_open),
-        );
+    for pause in placement.pauses.iter().filter(|pause| !pause.time.is_empty()) {
+        paint(Kind::Pause, pause.group, plot.edges(&pause.time, pause.is_open));
     }
     if plot.track.outages.is_empty() {
         return ends;

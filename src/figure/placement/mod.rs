@@ -96,11 +96,8 @@ struct Plot<'t> {
 #[must_use]
 pub fn height_range(frame: Frame, placements: &[&Placement]) -> (i32, i32) {
     let (is_narrow, is_compared) = (frame.width < NARROW_WIDTH, placements.len() > 1);
-    let legend = if is_narrow {
-        NARROW_LEGEND_HEIGHT
-    } else {
-        LEGEND_HEIGHT * i32::from(is_compared)
-    };
+    let legend =
+        if is_narrow { NARROW_LEGEND_HEIGHT } else { LEGEND_HEIGHT * i32::from(is_compared) };
     let height = |of_rows: fn(i32) -> i32| {
         let runs = placements
             .iter()
@@ -130,10 +127,8 @@ pub fn over_time(frame: Frame, tracks: &[Track], traced: Option<&str>) -> Chart 
 #[must_use]
 pub fn draw(mut frame: Frame, tracks: &[Track], traced: Option<&str>) -> Chart {
     if frame.height <= 0 {
-        let (least, most) = height_range(
-            frame,
-            &Vec::from_iter(tracks.iter().map(|track| &*track.placement)),
-        );
+        let (least, most) =
+            height_range(frame, &Vec::from_iter(tracks.iter().map(|track| &*track.placement)));
         frame.height = least.midpoint(most);
     }
     let is_quiet = tracks.iter().all(Track::is_quiet);
@@ -143,10 +138,7 @@ pub fn draw(mut frame: Frame, tracks: &[Track], traced: Option<&str>) -> Chart {
     let ends = tracks.iter().map(|track| track.placement.end);
     let scale = TimeScale::new(
         0..ends.max().unwrap_or_default(),
-        (
-            labels::name_width(frame, tracks) + OVERHANG,
-            right - END_OVERHANG,
-        ),
+        (labels::name_width(frame, tracks) + OVERHANG, right - END_OVERHANG),
         tracks.iter().flat_map(Track::busy).collect(),
     );
     let steps = Vec::from_iter(tracks.iter().map(|track| track.steps(&scale)));
@@ -167,14 +159,8 @@ pub fn draw(mut frame: Frame, tracks: &[Track], traced: Option<&str>) -> Chart {
     // The legend of one run stands beside its heading, if its labels leave little to explain.
     let beside = match (tracks, entries(&plots)) {
         ([only], entries) => {
-            let room = |x| {
-                Area::new(
-                    x,
-                    LEGEND_BESIDE_Y,
-                    right - LEGEND_MARGIN - x,
-                    key::ROW_HEIGHT,
-                )
-            };
+            let room =
+                |x| Area::new(x, LEGEND_BESIDE_Y, right - LEGEND_MARGIN - x, key::ROW_HEIGHT);
             let key = key::draw(
                 &entries,
                 room(PADDING + labels::title(frame, only).width() + LEGEND_BESIDE_GAP),
@@ -197,11 +183,7 @@ pub fn draw(mut frame: Frame, tracks: &[Track], traced: Option<&str>) -> Chart {
     });
     let mut figure = Figure::new(Subject::Picture, whole);
     figure.add(Shape::panel(whole));
-    let most_paused = tracks
-        .iter()
-        .map(Track::most_paused)
-        .max()
-        .unwrap_or_default();
+    let most_paused = tracks.iter().map(Track::most_paused).max().unwrap_or_default();
     for plot in &plots {
         let area = Area::new(0, plot.top, frame.width, plot.strip.bottom() - plot.top);
         let mut part = Figure::new(Subject::Picture, area);
@@ -225,14 +207,7 @@ pub fn draw(mut frame: Frame, tracks: &[Track], traced: Option<&str>) -> Chart {
             figure.parts.push(Figure::new(Subject::Track, *area));
         }
     }
-    Chart {
-        fills: false,
-        labels: timeline::labels(&figure),
-        figure,
-        scale,
-        plots,
-        is_quiet,
-    }
+    Chart { fills: false, labels: timeline::labels(&figure), figure, scale, plots, is_quiet }
 }
 
 /// Divides the height above `bottom` among the runs, with the same height for all rows.
@@ -251,18 +226,11 @@ fn arrange<'t>(
     } else {
         0
     };
-    let rows = Vec::from_iter(
-        tracks
-            .iter()
-            .map(|track| Rows::new(&track.placement, room - strip)),
-    );
+    let rows = Vec::from_iter(tracks.iter().map(|track| Rows::new(&track.placement, room - strip)));
     let all: i32 = rows.iter().map(|rows| px(rows.len())).sum();
     let row_height = ((room - strip) * count / all.max(1)).max(1);
     let spare = ((room - strip) * count - row_height * all).max(0) / count;
-    let peaks = rows
-        .iter()
-        .zip(tracks)
-        .map(|(rows, track)| rows.peaks(&track.placement));
+    let peaks = rows.iter().zip(tracks).map(|(rows, track)| rows.peaks(&track.placement));
     let peaks = peaks.fold((0, 0), |all, run| (all.0.max(run.0), all.1.max(run.1)));
     let left = scale.left - OVERHANG;
     let width = scale.right - scale.left + OVERHANG + END_OVERHANG;
@@ -278,15 +246,7 @@ fn arrange<'t>(
         let strip = Area::new(left, area.bottom() + spare - spare / 2, width, strip);
         rows.place(area.y, row_height, peaks);
         let top = std::mem::replace(&mut bottom, strip.bottom() + gap);
-        Plot {
-            track,
-            scale,
-            steps,
-            rows,
-            top,
-            area,
-            strip,
-        }
+        Plot { track, scale, steps, rows, top, area, strip }
     });
     plots.collect()
 }
@@ -294,10 +254,7 @@ fn arrange<'t>(
 impl Plot<'_> {
     /// The rows and the strip.
     fn whole(&self) -> Area {
-        Area {
-            height: self.strip.bottom() - self.area.y,
-            ..self.area
-        }
+        Area { height: self.strip.bottom() - self.area.y, ..self.area }
     }
 
     fn draw(&self, traced: Option<&str>, most_paused: usize, figure: &mut Figure) {
@@ -315,10 +272,8 @@ impl Plot<'_> {
         }
         if self.strip.height > 0 {
             let mut strokes = Strokes::new(preview);
-            let (bottom, height) = (
-                self.strip.bottom() - 1,
-                self.strip.height - STRIP_MARGINS_HEIGHT,
-            );
+            let (bottom, height) =
+                (self.strip.bottom() - 1, self.strip.height - STRIP_MARGINS_HEIGHT);
             for (edges, count) in bands::columns(self.scale, self.track.placement.pauses.iter()) {
                 let bar_height = scaled(u64_of(count), u64_of(most_paused), height).max(2);
                 strokes.band(Kind::Strip, edges, bottom - bar_height, bar_height);
@@ -326,28 +281,19 @@ impl Plot<'_> {
             for time in self.track.placement.times_without_broker() {
                 let (left, right) = self.scale.edges(&time);
                 let area = Area::new(left, bottom - height, right - left, height);
-                figure.add(
-                    Shape::rect(area, 0)
-                        .fill(Colour::ERROR_LINE)
-                        .class("no-broker"),
-                );
+                figure.add(Shape::rect(area, 0).fill(Colour::ERROR_LINE).class("no-broker"));
             }
             if let Some(since) = self.track.placement.pauses_since {
                 let width = self.scale.x(since) - self.strip.x;
                 let dropped = Area::new(self.strip.x, bottom - height, width, height);
                 figure.add(Shape::rect(dropped, 0).pattern(Pattern::Dead));
             }
-            let base = Area {
-                y: bottom,
-                height: 1,
-                ..self.strip
-            };
+            let base = Area { y: bottom, height: 1, ..self.strip };
             figure.add(Shape::rect(base, 0).fill(Colour::HATCH));
             figure.shapes.extend(strokes.shapes(None));
         }
         self.scale.draw_breaks(self.whole(), figure);
-        self.scale
-            .draw_stretch(&self.track.stretch, self.whole(), figure);
+        self.scale.draw_stretch(&self.track.stretch, self.whole(), figure);
     }
 }
 
@@ -356,17 +302,11 @@ impl Chart {
     #[must_use]
     pub fn playhead(&self, now: Millis, positions: &[u32]) -> Figure {
         let mut figure = Figure::new(Subject::Picture, self.figure.area);
-        for plot in self
-            .plots
-            .iter()
-            .take(positions.len())
-            .filter(|_| !self.is_quiet)
-        {
+        for plot in self.plots.iter().take(positions.len()).filter(|_| !self.is_quiet) {
             if self.fills {
                 self.scale.draw_stretch(&(0..now), *plot, &mut figure);
             }
-            self.scale
-                .draw_playhead(now, *plot, &self.labels, &mut figure);
+            self.scale.draw_playhead(now, *plot, &self.labels, &mut figure);
         }
         figure
     }

@@ -31,7 +31,5 @@ pub(super) fn places(plot: &Plot<'_>, arrivals: &Arrivals) -> BTreeSet<Point> {
 }
 
 pub(super) fn mark(centre: Point) -> Shape {
-    Shape::circle(centre, RADIUS)
-        .fill(Colour::ERROR)
-        .stroke(Colour::SURFACE, 1)
+    Shape::circle(centre, RADIUS).fill(Colour::ERROR).stroke(Colour::SURFACE, 1)
 }

@@ -58,12 +58,7 @@ impl Rows {
         if !others.is_empty() {
             lanes.push(others);
         }
-        let row_of = |lane| {
-            lanes
-                .iter()
-                .position(|row| row.contains(&lane))
-                .unwrap_or_default()
-        };
+        let row_of = |lane| lanes.iter().position(|row| row.contains(&lane)).unwrap_or_default();
         Self {
             rows: (0..=placement.unplaced_lane()).map(row_of).collect(),
             lanes,
@@ -105,10 +100,7 @@ impl Rows {
     /// The most groups that a row has in these states.
     pub(super) fn peak_of(&self, placement: &Placement, row: usize, states: Range<usize>) -> usize {
         let states = placement.states.get(states).into_iter().flatten();
-        states
-            .map(|state| self.count(state, row))
-            .max()
-            .unwrap_or_default()
+        states.map(|state| self.count(state, row)).max().unwrap_or_default()
     }
 
     /// The most groups of one broker and of one row.
@@ -116,10 +108,7 @@ impl Rows {
         let counts = placement.states.iter().flat_map(|state| &state.counts);
         let rows =
             (0..self.len()).map(|row| self.peak_of(placement, row, 0..placement.states.len()));
-        (
-            counts.copied().max().unwrap_or_default(),
-            rows.max().unwrap_or_default(),
-        )
+        (counts.copied().max().unwrap_or_default(), rows.max().unwrap_or_default())
     }
 
     /// The distance between lines, if each group has room for one.
@@ -153,8 +142,6 @@ fn significance(placement: &Placement, lane: usize) -> (bool, bool, usize) {
     let pairs = || placement.states.iter().zip(placement.states.iter().skip(1));
     let is_down = placement.states.iter().any(|state| !state.is_serving(lane));
     let changes = is_down || pairs().any(|(one, next)| one.health_of(lane) != next.health_of(lane));
-    let moved = pairs()
-        .map(|(one, next)| one.count(lane).abs_diff(next.count(lane)))
-        .sum();
+    let moved = pairs().map(|(one, next)| one.count(lane).abs_diff(next.count(lane))).sum();
     (changes, lane == placement.unplaced_lane(), moved)
 }

@@ -55,10 +55,7 @@ impl Kind {
 
 impl Strokes {
     pub(super) fn new(preview: Option<i32>) -> Self {
-        Self {
-            paths: BTreeMap::new(),
-            preview: preview.unwrap_or(i32::MAX),
-        }
+        Self { paths: BTreeMap::new(), preview: preview.unwrap_or(i32::MAX) }
     }
 
     fn path(&mut self, kind: Kind, x: i32) -> &mut String {
@@ -116,42 +113,36 @@ impl Strokes {
 
     /// The paths as lines with this distance, or else as bands.
     pub(super) fn shapes(self, pitch: Option<i32>) -> impl Iterator<Item = Shape> {
-        self.paths
-            .into_iter()
-            .map(move |((kind, is_preview), data)| {
-                let (path, (class, colour, opacity)) = (Shape::path(data), kind.style());
-                let shape = match (pitch, kind) {
-                    // Harm is thicker, so that it does not differ by its colour alone.
-                    (Some(pitch), Kind::Outage) => path.stroke(
-                        colour,
-                        (pitch * 2 / 3).clamp(HARM_WIDTH_MIN, HARM_WIDTH_MAX),
-                    ),
-                    (_, Kind::Pause | Kind::Strip) if is_preview => path.stroke(colour, 1),
-                    (_, Kind::Pause | Kind::Strip) => {
-                        path.pattern(Pattern::Unconsumed).stroke(colour, 1)
-                    }
-                    (_, Kind::Traced) => path.stroke(colour, 2),
-                    (Some(_), Kind::Moves) => path
-                        .stroke(colour, LINE_WIDTH_MIN)
-                        .dashes(MOVE_DASH, MOVE_DASH),
-                    (Some(pitch), _) => {
-                        path.stroke(colour, (pitch / 2).clamp(LINE_WIDTH_MIN, LINE_WIDTH_MAX))
-                    }
-                    (None, _) if is_preview => path.stroke(colour, 1),
-                    // The outline keeps a steep ribbon visible.
-                    (None, Kind::Harmless | Kind::Moves | Kind::Pausing) => {
-                        path.fill(colour).stroke(colour, 1)
-                    }
-                    (None, _) => path.fill(colour),
-                };
-                if is_preview {
-                    shape
-                        .dashes(6, 3)
-                        .opacity(opacity.min(PREVIEW_OPACITY_MAX))
-                        .class("preview")
-                } else {
-                    shape.opacity(opacity).class(class)
+        self.paths.into_iter().map(move |((kind, is_preview), data)| {
+            let (path, (class, colour, opacity)) = (Shape::path(data), kind.style());
+            let shape = match (pitch, kind) {
+                // Harm is thicker, so that it does not differ by its colour alone.
+                (Some(pitch), Kind::Outage) => {
+                    path.stroke(colour, (pitch * 2 / 3).clamp(HARM_WIDTH_MIN, HARM_WIDTH_MAX))
                 }
-            })
+                (_, Kind::Pause | Kind::Strip) if is_preview => path.stroke(colour, 1),
+                (_, Kind::Pause | Kind::Strip) => {
+                    path.pattern(Pattern::Unconsumed).stroke(colour, 1)
+                }
+                (_, Kind::Traced) => path.stroke(colour, 2),
+                (Some(_), Kind::Moves) => {
+                    path.stroke(colour, LINE_WIDTH_MIN).dashes(MOVE_DASH, MOVE_DASH)
+                }
+                (Some(pitch), _) => {
+                    path.stroke(colour, (pitch / 2).clamp(LINE_WIDTH_MIN, LINE_WIDTH_MAX))
+                }
+                (None, _) if is_preview => path.stroke(colour, 1),
+                // The outline keeps a steep ribbon visible.
+                (None, Kind::Harmless | Kind::Moves | Kind::Pausing) => {
+                    path.fill(colour).stroke(colour, 1)
+                }
+                (None, _) => path.fill(colour),
+            };
+            if is_preview {
+                shape.dashes(6, 3).opacity(opacity.min(PREVIEW_OPACITY_MAX)).class("preview")
+            } else {
+                shape.opacity(opacity).class(class)
+            }
+        })
     }
 }

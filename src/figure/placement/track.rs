@@ -112,17 +112,12 @@ impl Track {
     ) -> Self {
         let whole = Self::until_now(title, planned, run);
         let (action, start) = (before.actions_started(), before.now());
-        let placement = whole
-            .placement
-            .since(whole.placement.states_of(action..action).start, start);
+        let placement =
+            whole.placement.since(whole.placement.states_of(action..action).start, start);
         Self {
             outages: placement.outages(),
             placement: Arc::new(placement),
-            moments: whole
-                .moments
-                .iter()
-                .filter_map(|at| at.checked_sub(start))
-                .collect(),
+            moments: whole.moments.iter().filter_map(|at| at.checked_sub(start)).collect(),
             sole_action: None,
             is_plan: true,
             ..whole
@@ -151,16 +146,9 @@ impl Track {
     pub(crate) fn of_steps(placement: Arc<Placement>, steps: &[PlanStep]) -> Self {
         // Only the tables of Apache Kafka give bare node ids.
         let has_node_ids = placement.brokers.iter().all(|id| id.parse::<u32>().is_ok());
-        let flavor = if has_node_ids {
-            Flavor::Kafka
-        } else {
-            Flavor::Kaas
-        };
+        let flavor = if has_node_ids { Flavor::Kafka } else { Flavor::Kaas };
         Self {
-            labels: steps
-                .iter()
-                .map(|step| (step.action.clone(), step.unserved))
-                .collect(),
+            labels: steps.iter().map(|step| (step.action.clone(), step.unserved)).collect(),
             title: None,
             flavor,
             outages: placement.outages(),
@@ -185,9 +173,7 @@ impl Track {
             title,
             flavor: run.flavor(),
             moments: moments.filter(|at| *at <= placement.end).collect(),
-            sole_action: session
-                .sole_action(run)
-                .filter(|action| action.at <= placement.end),
+            sole_action: session.sole_action(run).filter(|action| action.at <= placement.end),
             is_timed: true,
             is_plan: false,
             is_live: session.is_live(),
@@ -201,9 +187,7 @@ impl Track {
 
     /// The states that are not predictions.
     pub(super) fn certain(&self) -> Range<usize> {
-        0..self
-            .preview
-            .map_or(self.placement.states.len(), |(first, _)| first)
+        0..self.preview.map_or(self.placement.states.len(), |(first, _)| first)
     }
 
     /// Whether nothing has happened yet.
@@ -230,11 +214,7 @@ impl Track {
     /// The most groups that pause at once.
     pub(super) fn most_paused(&self) -> usize {
         let levels = bands::levels(self.placement.pauses.iter());
-        levels
-            .into_iter()
-            .map(|(_, count)| count)
-            .max()
-            .unwrap_or_default()
+        levels.into_iter().map(|(_, count)| count).max().unwrap_or_default()
     }
 
     /// The times in which something happens or is harmed.
@@ -251,10 +231,7 @@ impl Track {
     }
 
     fn is_simulated(&self, group: usize, at: Millis) -> bool {
-        self.placement
-            .simulated_since
-            .get(&group)
-            .is_some_and(|since| *since <= at)
+        self.placement.simulated_since.get(&group).is_some_and(|since| *since <= at)
     }
 
     pub(super) fn steps(&self, scale: &TimeScale) -> Vec<Step<'_>> {
@@ -267,10 +244,7 @@ impl Track {
                     .is_some_and(|state| state.at == pause.time.start)
         });
         let pausing = BTreeSet::from_iter(pausing.map(|pause| (pause.state, pause.group)));
-        let last_pauses = placement
-            .pauses
-            .iter()
-            .map(|pause| (pause.group, pause.time.start));
+        let last_pauses = placement.pauses.iter().map(|pause| (pause.group, pause.time.start));
         let last_pauses = BTreeMap::from_iter(last_pauses);
         let pauses_later = |group, at| last_pauses.get(&group).is_some_and(|start| *start >= at);
         let kind = |index: usize, state: &PlacementState, change: &LaneChange| match change
@@ -300,10 +274,7 @@ impl Track {
         let mut steps = Vec::new();
         for same in states.chunk_by(|one, next| one.0 == next.0) {
             let all = same.iter().flat_map(|(_, index, state)| {
-                state
-                    .changes
-                    .iter()
-                    .map(|change| (*change, kind(*index, state, change)))
+                state.changes.iter().map(|change| (*change, kind(*index, state, change)))
             });
             let mut changes = Vec::from_iter(all);
             if same.len() > 1 {
@@ -316,10 +287,7 @@ impl Track {
                 });
             }
             let mut flows = BTreeMap::new();
-            for (change, kind) in changes
-                .iter()
-                .filter(|(change, _)| change.from != change.to)
-            {
+            for (change, kind) in changes.iter().filter(|(change, _)| change.from != change.to) {
                 if let Some(from) = change.from {
                     *flows.entry((from, change.to, *kind)).or_default() += 1;
                 }

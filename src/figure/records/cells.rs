@@ -13,9 +13,7 @@ const LEAD_IN: u64 = 2;
 /// changes starts a range, as far as there is room.
 pub(super) fn choose(records: &PartitionRecords, count: usize) -> Vec<Range<u64>> {
     let current = records.reads.iter().filter(|read| read.is_current);
-    let positions = current
-        .chain(records.reads.last())
-        .map(|read| read.offsets.end);
+    let positions = current.chain(records.reads.last()).map(|read| read.offsets.end);
     // The latest takeover matters for as long as it has repeated or skipped records.
     let takeover = records.reads.last().into_iter().flat_map(|last| {
         let ranges = records.repeated().into_iter().chain(records.skipped());
@@ -23,24 +21,15 @@ pub(super) fn choose(records: &PartitionRecords, count: usize) -> Vec<Range<u64>
             .filter(|range| (range.start..=range.end).contains(&last.offsets.start))
             .map(|range| range.start)
     });
-    let marks = positions
-        .chain(takeover)
-        .chain(records.committed)
-        .chain(records.lost);
+    let marks = positions.chain(takeover).chain(records.committed).chain(records.lost);
     let start = marks.clone().fold(records.end, u64::min);
-    let edges = records
-        .reads
-        .iter()
-        .flat_map(|read| [read.offsets.start, read.offsets.end]);
+    let edges = records.reads.iter().flat_map(|read| [read.offsets.start, read.offsets.end]);
     let bounds = edges
         .chain(marks)
         .chain([records.end])
         .filter(|offset| (start..=records.end).contains(offset));
     let bounds = BTreeSet::from_iter(bounds);
-    let runs = bounds
-        .iter()
-        .zip(bounds.iter().skip(1))
-        .map(|(start, end)| (*start..*end, 1));
+    let runs = bounds.iter().zip(bounds.iter().skip(1)).map(|(start, end)| (*start..*end, 1));
     let mut runs = Vec::from_iter(runs);
     runs.drain(..runs.len().saturating_sub(count));
     let start = runs.first().map_or(records.end, |(run, _)| run.start);
@@ -55,17 +44,13 @@ pub(super) fn choose(records: &PartitionRecords, count: usize) -> Vec<Range<u64>
         (*cells, spare) = (1 + more, spare - more);
     }
     let earlier = singles(start.saturating_sub(lead_in + spare)..start);
-    earlier
-        .chain(runs.into_iter().flat_map(|(run, cells)| divide(run, cells)))
-        .collect()
+    earlier.chain(runs.into_iter().flat_map(|(run, cells)| divide(run, cells))).collect()
 }
 
 /// Divides a run into `cells` ranges: single records at both ends, and one range for those between.
 fn divide(run: Range<u64>, cells: u64) -> impl Iterator<Item = Range<u64>> {
     let middle = run.start + cells / 2..run.end - (cells - 1) / 2;
-    singles(run.start..middle.start)
-        .chain([middle.clone()])
-        .chain(singles(middle.end..run.end))
+    singles(run.start..middle.start).chain([middle.clone()]).chain(singles(middle.end..run.end))
 }
 
 fn singles(offsets: Range<u64>) -> impl Iterator<Item = Range<u64>> {

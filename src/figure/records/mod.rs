@@ -54,11 +54,7 @@ pub fn draw(ownership: &Ownership, options: RecordOptions<'_>) -> Figure {
     sort_for_colours(&mut colours);
     let has_title = options.title.is_some();
     let top = PADDING / 2 + if has_title { TITLE_HEIGHT } else { 0 };
-    let total = ownership
-        .rows
-        .iter()
-        .filter(|row| !row.is_created_after(options.now))
-        .count();
+    let total = ownership.rows.iter().filter(|row| !row.is_created_after(options.now)).count();
     let has_note = |count| count < total;
     let bottom = |count| PADDING / 2 + if has_note(count) { NOTE_HEIGHT } else { 0 };
     let room = |count| frame.height - top - bottom(count);
@@ -66,15 +62,7 @@ pub fn draw(ownership: &Ownership, options: RecordOptions<'_>) -> Figure {
         let mut y = top + gap / 2;
         let drawn = rows.iter().take(count).map(|(row, records)| {
             let colours = &colours;
-            let row = RecordRow {
-                pen,
-                parts,
-                ownership,
-                colours,
-                row,
-                records,
-                growth,
-            };
+            let row = RecordRow { pen, parts, ownership, colours, row, records, growth };
             let figure = row.draw(y);
             y = figure.area.bottom() + gap;
             figure
@@ -82,9 +70,7 @@ pub fn draw(ownership: &Ownership, options: RecordOptions<'_>) -> Figure {
         Vec::from_iter(drawn)
     };
     let height = |form: (usize, Pen, Parts<'_>)| {
-        draw_rows(form, 0, 0, 0)
-            .last()
-            .map_or(0, |last| last.area.bottom())
+        draw_rows(form, 0, 0, 0).last().map_or(0, |last| last.area.bottom())
     };
     // The usual height of a row sets the size, so that it stays the same as labels come and go.
     let mut usual = CELLS_HEIGHT;
@@ -97,11 +83,7 @@ pub fn draw(ownership: &Ownership, options: RecordOptions<'_>) -> Figure {
             usual += height;
         }
     }
-    let width = if frame.width < row::WIDE {
-        DESIGN_WIDTH
-    } else {
-        WIDE_DESIGN_WIDTH
-    };
+    let width = if frame.width < row::WIDE { DESIGN_WIDTH } else { WIDE_DESIGN_WIDTH };
     let large = Pen::new(frame, (width, px(rows.len()) * usual + top), ZOOM_MAX);
     let pen = Pen { zoom: 100, ..large };
     let zooms = (101..=large.zoom).rev().step_by(ZOOM_STEP);
@@ -120,11 +102,7 @@ pub fn draw(ownership: &Ownership, options: RecordOptions<'_>) -> Figure {
         0 => None,
         more => Some(Message::new(keys::OFFSETS_FIGURE_MORE).with("count", u64_of(more))),
     };
-    let note = note.map(|note| {
-        pen.say(note)
-            .dim()
-            .wrap(frame.width - 2 * PADDING, NOTE_LINES_MAX)
-    });
+    let note = note.map(|note| pen.say(note).dim().wrap(frame.width - 2 * PADDING, NOTE_LINES_MAX));
     let note_height = note.as_ref().map_or(0, Text::height);
     let natural =
         top + used + note_height + PADDING / 2 + if rows.is_empty() { PADDING } else { 0 };
@@ -152,10 +130,7 @@ pub(crate) fn title(title: &str, frame: Frame) -> Shape {
 
 /// The partition that the figure draws first.
 pub(crate) fn first_row(ownership: &Ownership, now: Millis) -> Option<PartitionRecords> {
-    shown_rows(ownership, now)
-        .into_iter()
-        .next()
-        .map(|(_, records)| records)
+    shown_rows(ownership, now).into_iter().next().map(|(_, records)| records)
 }
 
 fn shown_rows(ownership: &Ownership, now: Millis) -> Vec<(&Row, PartitionRecords)> {

@@ -84,9 +84,7 @@ impl Canvas {
     }
 
     fn is_in_view(&self, offsets: &Range<u64>) -> bool {
-        self.cells
-            .first()
-            .is_some_and(|first| offsets.end > first.start)
+        self.cells.first().is_some_and(|first| offsets.end > first.start)
     }
 
     /// A line over the offsets, whose ends point `towards` the records.
@@ -101,14 +99,10 @@ impl RecordRow<'_> {
     pub(super) fn draw(&self, top: i32) -> Figure {
         let (width, is_wide) = (self.pen.frame.width, self.pen.frame.width >= WIDE);
         let pen = self.pen;
-        let name = Text::name(&self.row.partition.topic)
-            .size(self.size())
-            .bold();
+        let name = Text::name(&self.row.partition.topic).size(self.size()).bold();
         let number = Message::new(keys::FIGURE_PARTITION)
             .with("partition", self.row.partition.partition.to_string());
-        let number = Text::new(self.pen.frame.say(number))
-            .size(self.size() - 1)
-            .dim();
+        let number = Text::new(self.pen.frame.say(number)).size(self.size() - 1).dim();
         let left = PADDING
             + if is_wide {
                 (name.width().max(number.width()).max(pen.px(NAME_WIDTH_MIN)) + pen.px(NAME_GAP))
@@ -116,10 +110,7 @@ impl RecordRow<'_> {
             } else {
                 0
             };
-        let digits = Text::new(self.records.end.to_string())
-            .size(self.size())
-            .bold()
-            .width();
+        let digits = Text::new(self.records.end.to_string()).size(self.size()).bold().width();
         // A cell is a square, unless a long offset makes it wider.
         let square = pen.px(CELL_PITCH_MIN) + self.growth;
         let pitch = (digits + pen.px(CELL_EXTRA_WIDTH)).max(square);
@@ -132,17 +123,9 @@ impl RecordRow<'_> {
             figure: Figure::default(),
             sentences: vec![format!("{} {}", name.plain(), number.plain())],
         };
-        let name = name.fit(if is_wide {
-            left - PADDING - LABEL_GAP
-        } else {
-            width / 2
-        });
+        let name = name.fit(if is_wide { left - PADDING - LABEL_GAP } else { width / 2 });
         if !is_wide {
-            canvas.figure.add(
-                number
-                    .clone()
-                    .at(PADDING + name.width() + NUMBER_GAP, canvas.y),
-            );
+            canvas.figure.add(number.clone().at(PADDING + name.width() + NUMBER_GAP, canvas.y));
             canvas.figure.add(name.clone().at(PADDING, canvas.y));
             canvas.y += pen.px(LANE - NAME_LANE_TRIM);
         }
@@ -153,12 +136,8 @@ impl RecordRow<'_> {
         let height = square - CELL_GAP;
         let cells = Area::new(left, canvas.y - pen.px(CELLS_LIFT), room, height);
         if is_wide {
-            canvas
-                .figure
-                .add(name.at(PADDING, cells.centre_y() - pen.px(NAME_LIFT)));
-            canvas
-                .figure
-                .add(number.at(PADDING, cells.centre_y() + pen.px(NUMBER_DROP)));
+            canvas.figure.add(name.at(PADDING, cells.centre_y() - pen.px(NAME_LIFT)));
+            canvas.figure.add(number.at(PADDING, cells.centre_y() + pen.px(NUMBER_DROP)));
         }
         self.cells(&mut canvas, cells);
         canvas.y = cells.bottom() + pen.px(LANE) / 2 + pen.px(GAP_AFTER_CELLS);
@@ -192,9 +171,7 @@ impl RecordRow<'_> {
     fn text(&self, canvas: &mut Canvas, message: Message) -> Text {
         let text = self.pen.frame.say(message);
         canvas.sentences.push(text.clone());
-        Text::new(text)
-            .size(self.size())
-            .wrap(self.pen.frame.width - 2 * PADDING, 1)
+        Text::new(text).size(self.size()).wrap(self.pen.frame.width - 2 * PADDING, 1)
     }
 
     /// Keeps a label that starts at `x` within the figure.
@@ -204,14 +181,8 @@ impl RecordRow<'_> {
 
     fn consumer(&self, read: &Read) -> (String, usize) {
         let id = self.ownership.consumers.get(read.consumer);
-        let colour = self
-            .colours
-            .iter()
-            .position(|consumer| Some(consumer) == id);
-        (
-            id.map(|id| shown(id)).unwrap_or_default(),
-            colour.unwrap_or_default(),
-        )
+        let colour = self.colours.iter().position(|consumer| Some(consumer) == id);
+        (id.map(|id| shown(id)).unwrap_or_default(), colour.unwrap_or_default())
     }
 
     /// Labels the records of the last consumer that no longer owns the partition.
@@ -226,10 +197,7 @@ impl RecordRow<'_> {
         let message = Message::new(keys::RECORDS_PROCESSED)
             .with("consumer", name)
             .with("offset", (read.offsets.end - 1).to_string());
-        let text = self
-            .text(canvas, message)
-            .bold()
-            .colour(Colour::owner_line(colour));
+        let text = self.text(canvas, message).bold().colour(Colour::owner_line(colour));
         let x = self.within(
             (canvas.x(read.offsets.end) - text.width() - CELL_GAP).max(canvas.left),
             text.width(),
@@ -281,22 +249,14 @@ impl RecordRow<'_> {
                 }
             }
             let is_skipped = skipped.iter().any(|range| range.contains(&cell.start));
-            canvas
-                .figure
-                .shapes
-                .extend(paint(area, &colours, is_skipped));
-            let label = if cell.end - cell.start == 1 {
-                cell.start.to_string()
-            } else {
-                "…".to_owned()
-            };
+            canvas.figure.shapes.extend(paint(area, &colours, is_skipped));
+            let label =
+                if cell.end - cell.start == 1 { cell.start.to_string() } else { "…".to_owned() };
             let label = Text::new(label)
                 .size(self.size())
                 .bold_if(colours.len() > 1 || is_skipped)
                 .centred();
-            canvas
-                .figure
-                .add(label.at(area.centre_x(), area.centre_y()));
+            canvas.figure.add(label.at(area.centre_x(), area.centre_y()));
         }
         let next = Area::new(canvas.x(self.records.end), row.y, width, row.height);
         let outline = Shape::rect(next, CELL_RADIUS).stroke(Colour::OUTLINE, 1);
@@ -305,15 +265,11 @@ impl RecordRow<'_> {
 
     /// The end offset, the positions, the committed offset and the lag.
     fn offsets(&self, canvas: &mut Canvas, cells: Area, is_wide: bool) {
-        let (records, beside) = (
-            self.records,
-            canvas.x(self.records.end) + canvas.pitch + BESIDE_GAP,
-        );
+        let (records, beside) =
+            (self.records, canvas.x(self.records.end) + canvas.pitch + BESIDE_GAP);
         let has_end = self.parts.has(Part::Lag);
-        let readers = records
-            .reads
-            .iter()
-            .filter(|read| read.is_current && self.parts.has(Part::Consumers));
+        let readers =
+            records.reads.iter().filter(|read| read.is_current && self.parts.has(Part::Consumers));
         let readers = Vec::from_iter(readers.take(2));
         let is_beside = is_wide
             && !has_end
@@ -351,10 +307,9 @@ impl RecordRow<'_> {
                 );
             }
             let x = canvas.x(committed).midpoint(canvas.x(records.end)) - text.width() / 2;
-            canvas.figure.add(
-                text.clone()
-                    .at(self.within(x, text.width()), canvas.y + LAG_LABEL_DROP),
-            );
+            canvas
+                .figure
+                .add(text.clone().at(self.within(x, text.width()), canvas.y + LAG_LABEL_DROP));
             canvas.y += self.pen.px(LANE);
         }
     }
@@ -398,11 +353,7 @@ impl RecordRow<'_> {
             }
             canvas.y += self.pen.px(LANE + GAP_AFTER_TAG);
         }
-        canvas.figure.add(
-            Shape::rect(tag, BOX_RADIUS)
-                .fill(Colour::owner(colour))
-                .stroke(line, 1),
-        );
+        canvas.figure.add(Shape::rect(tag, BOX_RADIUS).fill(Colour::owner(colour)).stroke(line, 1));
         canvas.figure.add(text.centred().at(tag.centre_x(), middle));
     }
 
@@ -423,16 +374,12 @@ impl RecordRow<'_> {
             .bold()
             .colour(colour);
         let x = canvas.x(offset) - 2;
-        let line = Line::straight(
-            (x, cells.y - COMMIT_LINE_LIFT),
-            (x, canvas.y + COMMIT_LINE_DROP),
-        )
-        .style(colour, 3);
+        let line =
+            Line::straight((x, cells.y - COMMIT_LINE_LIFT), (x, canvas.y + COMMIT_LINE_DROP))
+                .style(colour, 3);
         canvas.figure.shapes.insert(
             below,
-            line.dashed_if(self.records.committed.is_none())
-                .shape()
-                .class("committed"),
+            line.dashed_if(self.records.committed.is_none()).shape().class("committed"),
         );
         let width = text.width();
         canvas.figure.add(if x - width - LABEL_GAP >= PADDING {
@@ -450,14 +397,8 @@ fn paint(area: Area, colours: &[usize], is_skipped: bool) -> Vec<Shape> {
     match *colours {
         [] if is_skipped => {
             let ground = Area::new(area.x + 2, area.centre_y() - 9, area.width - 4, 18);
-            let hatched = cell
-                .pattern(Pattern::Unconsumed)
-                .stroke(Colour::ERROR_LINE, 2)
-                .dashed();
-            vec![
-                hatched.class("skipped"),
-                Shape::rect(ground, 3).fill(Colour::SURFACE),
-            ]
+            let hatched = cell.pattern(Pattern::Unconsumed).stroke(Colour::ERROR_LINE, 2).dashed();
+            vec![hatched.class("skipped"), Shape::rect(ground, 3).fill(Colour::SURFACE)]
         }
         [] => vec![cell.fill(Colour::SUNKEN)],
         [only] => vec![cell.fill(Colour::owner(only))],

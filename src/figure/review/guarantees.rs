@@ -18,21 +18,11 @@ pub(super) fn draw(frame: Frame, corner: Point, matrix: &Matrix) -> Figure {
     };
     let name = |own: &Column| table::heading(text(own.heading()), own.is_marked());
     let count = |own: &Column| vec![Text::new(own.states()).dim()];
-    let row = |row: &Row| {
-        (
-            text(row.label.clone()),
-            row.cells.iter().map(cell).collect(),
-        )
-    };
+    let row = |row: &Row| (text(row.label.clone()), row.cells.iter().map(cell).collect());
     let mut rows = vec![(heading.bold(), columns.clone().map(name).collect())];
     rows.extend(matrix.rows.iter().map(row));
     rows.push((states.dim(), columns.clone().map(count).collect()));
-    let mut figure = table::draw(
-        frame,
-        corner,
-        rows,
-        columns.clone().position(Column::is_marked),
-    );
+    let mut figure = table::draw(frame, corner, rows, columns.clone().position(Column::is_marked));
     figure.description = description(frame, matrix);
     figure
 }
@@ -43,11 +33,7 @@ fn description(frame: Frame, matrix: &Matrix) -> String {
             let [name, word] = [column.heading(), sentence(cell.text())].map(|own| frame.say(own));
             format!("{name}: {word}")
         });
-        format!(
-            "{} {}",
-            frame.say(row.label.clone()),
-            Vec::from_iter(cells).join(" ")
-        )
+        format!("{} {}", frame.say(row.label.clone()), Vec::from_iter(cells).join(" "))
     };
     Vec::from_iter(matrix.rows.iter().map(row)).join(" ")
 }

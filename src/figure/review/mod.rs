@@ -27,15 +27,8 @@ pub fn bare(frame: Frame, picture: &Picture) -> Figure {
 /// The picture below its title, on a panel.
 #[must_use]
 pub fn draw(frame: Frame, picture: &Picture) -> Figure {
-    let padding = if frame.width < NARROW_WIDTH {
-        PADDING / 2
-    } else {
-        PADDING
-    };
-    let inner = Frame {
-        width: frame.width - 2 * padding,
-        ..frame
-    };
+    let padding = if frame.width < NARROW_WIDTH { PADDING / 2 } else { PADDING };
+    let inner = Frame { width: frame.width - 2 * padding, ..frame };
     let title = match picture {
         Picture::Repairs(_) => None,
         Picture::Guarantees(matrix) => Some(frame.say(matrix.title())),
@@ -45,35 +38,19 @@ pub fn draw(frame: Frame, picture: &Picture) -> Figure {
             Some(Vec::from_iter(parts.map(|part| frame.say(part.clone()))).join(" · "))
         }
     };
-    let title = title.map(|text| {
-        Text::new(text)
-            .size(RUN_TITLE_SIZE)
-            .bold()
-            .wrap(inner.width, TITLE_LINES_MAX)
-    });
+    let title = title
+        .map(|text| Text::new(text).size(RUN_TITLE_SIZE).bold().wrap(inner.width, TITLE_LINES_MAX));
     let top = padding
-        + title
-            .as_ref()
-            .map_or(0, |text| text.height() + RUN_TITLE_HEIGHT - RUN_TITLE_SIZE);
+        + title.as_ref().map_or(0, |text| text.height() + RUN_TITLE_HEIGHT - RUN_TITLE_SIZE);
     let mut content = content(
-        Frame {
-            height: (frame.height - top - padding).max(0),
-            ..inner
-        },
+        Frame { height: (frame.height - top - padding).max(0), ..inner },
         (padding, top),
         picture,
     );
-    let area = Area::new(
-        0,
-        0,
-        content.area.right() + padding,
-        content.area.bottom() + padding,
-    );
+    let area = Area::new(0, 0, content.area.right() + padding, content.area.bottom() + padding);
     let mut figure = Figure::new(Subject::Picture, area);
     figure.add(Shape::panel(area));
-    figure
-        .shapes
-        .extend(title.map(|text| text.at(padding, padding + RUN_TITLE_SIZE / 2)));
+    figure.shapes.extend(title.map(|text| text.at(padding, padding + RUN_TITLE_SIZE / 2)));
     figure.description = std::mem::take(&mut content.description);
     figure.parts.push(content);
     figure
@@ -104,21 +81,13 @@ impl Image<'_> {
             _ => 0,
         });
         let width = widths.fold(SHEET_WIDTH, i32::max);
-        let frame = Frame {
-            width,
-            height: 0,
-            locale,
-        };
+        let frame = Frame { width, height: 0, locale };
         let mut sheet = Sheet::new(&self.title.text_in(locale), width, palette);
-        self.lead
-            .iter()
-            .for_each(|text| sheet.note(&text.text_in(locale)));
+        self.lead.iter().for_each(|text| sheet.note(&text.text_in(locale)));
         for picture in self.pictures {
             sheet.figures(&[((0, 0), &draw(frame, picture))]);
         }
-        self.notes
-            .iter()
-            .for_each(|text| sheet.note(&text.text_in(locale)));
+        self.notes.iter().for_each(|text| sheet.note(&text.text_in(locale)));
         sheet.finish()
     }
 }
@@ -126,11 +95,5 @@ impl Image<'_> {
 /// An SVG file with a title above the pictures.
 #[must_use]
 pub fn svg(title: &Message, pictures: &[Picture], locale: Locale) -> String {
-    Image {
-        title,
-        lead: &[],
-        pictures,
-        notes: &[],
-    }
-    .svg(Palette::Light, locale)
+    Image { title, lead: &[], pictures, notes: &[] }.svg(Palette::Light, locale)
 }

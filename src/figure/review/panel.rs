@@ -56,11 +56,7 @@ fn extents(lanes: &[Lane]) -> Vec<(i32, i32)> {
 }
 
 pub(super) fn least_width(lanes: &[Lane]) -> i32 {
-    2 * INSET
-        + extents(lanes)
-            .iter()
-            .map(|(gap, width)| gap + width)
-            .sum::<i32>()
+    2 * INSET + extents(lanes).iter().map(|(gap, width)| gap + width).sum::<i32>()
 }
 
 /// What each gap between two lanes has beyond its least width, in a panel of this width.
@@ -87,22 +83,13 @@ pub(super) fn head_height(frame: Frame, width: i32, lanes: &[Lane]) -> i32 {
 }
 
 pub(super) fn row_height(row: &Row) -> i32 {
-    let has_words = row
-        .cells
-        .iter()
-        .any(|(_, cell)| matches!(cell, Cell::Words(..)));
+    let has_words = row.cells.iter().any(|(_, cell)| matches!(cell, Cell::Words(..)));
     let is_doubled = |arrow: &Arrow| arrow.is_refused || has_opposite(row, arrow);
-    if has_words || row.arrows.iter().any(is_doubled) {
-        TALL_ROW_HEIGHT
-    } else {
-        ROW_HEIGHT
-    }
+    if has_words || row.arrows.iter().any(is_doubled) { TALL_ROW_HEIGHT } else { ROW_HEIGHT }
 }
 
 fn has_opposite(row: &Row, arrow: &Arrow) -> bool {
-    row.arrows
-        .iter()
-        .any(|other| (other.from, other.to) == (arrow.to, arrow.from))
+    row.arrows.iter().any(|other| (other.from, other.to) == (arrow.to, arrow.from))
 }
 
 /// The colours of a cell's fill and of its text.
@@ -119,18 +106,11 @@ const fn colours(emphasis: Emphasis) -> (Colour, Colour) {
 fn filled(area: Area, emphasis: Emphasis) -> Shape {
     let (fill, ink) = colours(emphasis);
     let shape = Shape::rect(area, CHIP_RADIUS).fill(fill);
-    if emphasis == Emphasis::None {
-        shape
-    } else {
-        shape.stroke(ink, 1)
-    }
+    if emphasis == Emphasis::None { shape } else { shape.stroke(ink, 1) }
 }
 
 fn hollow(area: Area) -> Shape {
-    Shape::rect(area, CHIP_RADIUS)
-        .fill(Colour::SURFACE)
-        .stroke(Colour::OUTLINE, 1)
-        .dashes(3, 3)
+    Shape::rect(area, CHIP_RADIUS).fill(Colour::SURFACE).stroke(Colour::OUTLINE, 1).dashes(3, 3)
 }
 
 fn around((x, y): Point, (width, height): (i32, i32)) -> Area {
@@ -157,18 +137,9 @@ impl<'a> Panel<'a> {
     /// `bands` has the top and the height of each row.
     pub(super) fn draw(&self, run: &Run, bands: &[(i32, i32)]) -> Figure {
         let (area, mut figure) = (self.area, Figure::new(Subject::Picture, self.area));
-        let name = Text::new(self.frame.say(design_name(run.design)))
-            .size(RUN_TITLE_SIZE)
-            .bold();
-        let name = name.colour(if run.design.is_kaas() {
-            Colour::INK
-        } else {
-            Colour::ACCENT
-        });
-        figure.add(
-            name.wrap(area.width - 2 * INSET, 1)
-                .at(area.x + INSET, area.y + NAME_Y),
-        );
+        let name = Text::new(self.frame.say(design_name(run.design))).size(RUN_TITLE_SIZE).bold();
+        let name = name.colour(if run.design.is_kaas() { Colour::INK } else { Colour::ACCENT });
+        figure.add(name.wrap(area.width - 2 * INSET, 1).at(area.x + INSET, area.y + NAME_Y));
         for (lane, left, right) in &self.lanes {
             self.lane(&mut figure, lane, (left + right) / 2);
         }
@@ -177,9 +148,7 @@ impl<'a> Panel<'a> {
             for (_, left, right) in &self.lanes {
                 let x = (left + right) / 2;
                 figure.add(
-                    Line::straight((x, top), (x, top + height))
-                        .style(Colour::HATCH, 1)
-                        .shape(),
+                    Line::straight((x, top), (x, top + height)).style(Colour::HATCH, 1).shape(),
                 );
             }
             for arrow in &row.arrows {
@@ -191,16 +160,10 @@ impl<'a> Panel<'a> {
                 }
             }
         }
-        let result = Text::new(self.frame.say(run.result.clone()))
-            .size(HEADING_SIZE)
-            .bold()
-            .centred();
+        let result =
+            Text::new(self.frame.say(run.result.clone())).size(HEADING_SIZE).bold().centred();
         let result = result
-            .colour(if run.is_broken {
-                Colour::ERROR
-            } else {
-                Colour::OK
-            })
+            .colour(if run.is_broken { Colour::ERROR } else { Colour::OK })
             .wrap(area.width - 2 * INSET, 2);
         let y = area.bottom() - (FOOT_HEIGHT + result.height() - LINE_HEIGHT) / 2;
         figure.add(result.at(area.centre_x(), y).class("result"));
@@ -232,10 +195,7 @@ impl<'a> Panel<'a> {
         if matches!(lane.kind, LaneKind::Memory | LaneKind::File) {
             for (name, side) in [("p0", -1), ("p1", 1)] {
                 figure.add(
-                    Text::new(name)
-                        .dim()
-                        .centred()
-                        .at(x + side * CHIP.0 / 2, top - LABEL_LIFT),
+                    Text::new(name).dim().centred().at(x + side * CHIP.0 / 2, top - LABEL_LIFT),
                 );
             }
         }
@@ -244,15 +204,9 @@ impl<'a> Panel<'a> {
     /// The left and the right edge of a lane's cell in a row, or twice its line if it has no cell there.
     fn edges(&self, row: &Row, lane: usize) -> Option<(i32, i32)> {
         let &(_, left, right) = self.lanes.get(lane)?;
-        let (has_cell, middle) = (
-            row.cells.iter().any(|(own, _)| *own == lane),
-            (left + right) / 2,
-        );
-        Some(if has_cell {
-            (left, right)
-        } else {
-            (middle, middle)
-        })
+        let (has_cell, middle) =
+            (row.cells.iter().any(|(own, _)| *own == lane), (left + right) / 2);
+        Some(if has_cell { (left, right) } else { (middle, middle) })
     }
 
     fn arrow(&self, figure: &mut Figure, row: &Row, arrow: &Arrow, middle: i32) {
@@ -266,11 +220,9 @@ impl<'a> Panel<'a> {
         };
         let shift = if has_opposite(row, arrow) { shift } else { 0 };
         let (x, y) = ((start + end) / 2, middle + shift);
-        figure.shapes.extend(
-            Line::straight((start, y), (end, y))
-                .style(colour, 1)
-                .arrow("message"),
-        );
+        figure
+            .shapes
+            .extend(Line::straight((start, y), (end, y)).style(colour, 1).arrow("message"));
         let label = |text: String| Text::new(text).colour(colour).centred();
         let lift = if shift > 0 { -LABEL_LIFT } else { LABEL_LIFT };
         figure.add(label(self.frame.say(arrow.label.clone())).at(x, y - lift));
@@ -305,11 +257,8 @@ impl<'a> Panel<'a> {
                 }
             }
             Cell::Empty | Cell::Down => {
-                let word = if *cell == Cell::Empty {
-                    words::SEQUENCE_EMPTY
-                } else {
-                    words::SEQUENCE_DOWN
-                };
+                let word =
+                    if *cell == Cell::Empty { words::SEQUENCE_EMPTY } else { words::SEQUENCE_DOWN };
                 figure.add(hollow(around((x, y), (2 * CHIP.0 - 2, CHIP.1))));
                 figure.add(Text::new(self.frame.say(word)).dim().centred().at(x, y));
             }

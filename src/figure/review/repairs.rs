@@ -9,11 +9,7 @@ use crate::draw::{HEADING_SIZE, NARROW_WIDTH, Point, TEXT_SIZE, Text};
 use crate::{Figure, Frame};
 
 pub(super) fn draw(frame: Frame, corner: Point, table: &Table) -> Figure {
-    let size = if frame.width < NARROW_WIDTH {
-        TEXT_SIZE
-    } else {
-        HEADING_SIZE
-    };
+    let size = if frame.width < NARROW_WIDTH { TEXT_SIZE } else { HEADING_SIZE };
     let marked = (table.chosen > 0).then_some(table.chosen);
     let mut figure = table::draw(frame, corner, rows(frame, table, size), marked);
     figure.description = description(frame, table);
@@ -24,10 +20,7 @@ fn rows(frame: Frame, table: &Table, size: i32) -> Vec<Row> {
     let text = |message: Message| Text::new(frame.say(message)).size(size);
     let ([heading, real], columns) = (Table::labels().map(text), table.columns.iter());
     let name = |index: usize| {
-        table::heading(
-            text(table.heading(index)),
-            index > 0 && index == table.chosen,
-        )
+        table::heading(text(table.heading(index)), index > 0 && index == table.chosen)
     };
     let situation = |situation: Situation| {
         let outcomes = columns.clone().filter_map(|own| own.outcome(situation));
@@ -46,19 +39,11 @@ fn rows(frame: Frame, table: &Table, size: i32) -> Vec<Row> {
 
 fn description(frame: Frame, table: &Table) -> String {
     let row = |situation: Situation| {
-        let cells = table
-            .columns
-            .iter()
-            .enumerate()
-            .filter_map(|(index, column)| {
-                let outcome = frame.say(sentence(column.outcome(situation)?.qualified()));
-                Some(format!("{}: {outcome}", frame.say(table.heading(index))))
-            });
-        format!(
-            "{}: {}",
-            frame.say(situation.title()),
-            Vec::from_iter(cells).join(" ")
-        )
+        let cells = table.columns.iter().enumerate().filter_map(|(index, column)| {
+            let outcome = frame.say(sentence(column.outcome(situation)?.qualified()));
+            Some(format!("{}: {outcome}", frame.say(table.heading(index))))
+        });
+        format!("{}: {}", frame.say(situation.title()), Vec::from_iter(cells).join(" "))
     };
     Situation::ALL.map(row).join(" ")
 }

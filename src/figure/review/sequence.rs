@@ -26,10 +26,8 @@ const ROW_HEIGHT_MAX: i32 = 84;
 pub(super) fn draw(frame: Frame, corner: (i32, i32), sequence: &Sequence) -> Figure {
     let (least, count) = (panel::least_width(&sequence.lanes), sequence.runs.len());
     let fits = SENTENCES_WIDTH_MIN + px(count) * (least + GAP) <= frame.width;
-    let mut figure = Figure::new(
-        Subject::Picture,
-        Area::new(corner.0, corner.1, frame.width.max(least), 0),
-    );
+    let mut figure =
+        Figure::new(Subject::Picture, Area::new(corner.0, corner.1, frame.width.max(least), 0));
     for runs in sequence.runs.chunks(if fits { count.max(1) } else { 1 }) {
         if figure.area.height > 0 {
             figure.area.height += GAP;
@@ -55,18 +53,12 @@ fn add_runs(figure: &mut Figure, frame: Frame, sequence: &Sequence, runs: &[Run]
         ),
         false => (whole.x, whole.width, (whole.x + GAP / 2, whole.width - GAP)),
     };
-    let rows = Vec::from_iter(
-        sequence
-            .sentences
-            .iter()
-            .enumerate()
-            .map(|(index, sentence)| {
-                let text = Text::new(frame.say(sentence.clone()))
-                    .wrap(words.1 - NUMBER_WIDTH, SENTENCE_LINES_MAX);
-                let cells = runs.iter().filter_map(|run| run.rows.get(index));
-                (text, cells.map(panel::row_height).max().unwrap_or_default())
-            }),
-    );
+    let rows = Vec::from_iter(sequence.sentences.iter().enumerate().map(|(index, sentence)| {
+        let text =
+            Text::new(frame.say(sentence.clone())).wrap(words.1 - NUMBER_WIDTH, SENTENCE_LINES_MAX);
+        let cells = runs.iter().filter_map(|run| run.rows.get(index));
+        (text, cells.map(panel::row_height).max().unwrap_or_default())
+    }));
     let head = panel::head_height(frame, width, &sequence.lanes);
     let room = match is_beside && runs.len() == sequence.runs.len() {
         true => (frame.height - head - panel::FOOT_HEIGHT).max(ROWS_HEIGHT),
@@ -77,9 +69,7 @@ fn add_runs(figure: &mut Figure, frame: Frame, sequence: &Sequence, runs: &[Run]
             .map(|(text, cells)| least.max(*cells).max(text.height() + SENTENCE_GAP))
             .sum::<i32>()
     };
-    let least = (0..=ROW_HEIGHT_MAX)
-        .rfind(|least| total(*least) <= room)
-        .unwrap_or_default();
+    let least = (0..=ROW_HEIGHT_MAX).rfind(|least| total(*least) <= room).unwrap_or_default();
     let top = whole.bottom();
     let (mut y, mut bands, mut sentences) = (top + head, Vec::new(), Vec::new());
     for (index, (text, cells)) in rows.into_iter().enumerate() {
@@ -93,16 +83,10 @@ fn add_runs(figure: &mut Figure, frame: Frame, sequence: &Sequence, runs: &[Run]
         y = band.0 + band.1;
     }
     for (index, run) in (0..).zip(runs) {
-        let area = Area::new(
-            left + index * (width + GAP),
-            top,
-            width,
-            y + panel::FOOT_HEIGHT - top,
-        );
+        let area =
+            Area::new(left + index * (width + GAP), top, width, y + panel::FOOT_HEIGHT - top);
         figure.add(Shape::rect(area, CARD_RADIUS).fill(Colour::RAISED));
-        figure
-            .parts
-            .push(Panel::new(frame, area, &sequence.lanes).draw(run, &bands));
+        figure.parts.push(Panel::new(frame, area, &sequence.lanes).draw(run, &bands));
     }
     figure.shapes.extend(sentences);
     figure.area.height = y + panel::FOOT_HEIGHT - whole.y;
@@ -112,10 +96,7 @@ fn add_runs(figure: &mut Figure, frame: Frame, sequence: &Sequence, runs: &[Run]
 fn numbered(number: usize, text: Text, (x, top): (i32, i32), room: i32) -> [Shape; 2] {
     let number = Text::new(number.to_string()).bold().colour(Colour::FAINT);
     let first_line = top + (room - text.height() + number.height()) / 2;
-    [
-        number.at(x, first_line),
-        text.at(x + NUMBER_WIDTH, first_line),
-    ]
+    [number.at(x, first_line), text.at(x + NUMBER_WIDTH, first_line)]
 }
 
 fn description(frame: Frame, sequence: &Sequence) -> String {

@@ -36,44 +36,17 @@ pub(super) fn draw(frame: Frame, (x, top): Point, rows: Vec<Row>, marked: Option
         if y > top {
             shapes.push(Shape::rect(Area::new(x, y, frame.width, 1), 0).fill(Colour::LINE));
         }
-        let label = wrapped(
-            label,
-            if is_narrow {
-                frame.width
-            } else {
-                labels - LABEL_GAP
-            },
-        );
+        let label = wrapped(label, if is_narrow { frame.width } else { labels - LABEL_GAP });
         let cells = cells.into_iter().map(|texts| {
-            Vec::from_iter(
-                texts
-                    .into_iter()
-                    .map(|text| wrapped(text.centred(), pitch - 2)),
-            )
+            Vec::from_iter(texts.into_iter().map(|text| wrapped(text.centred(), pitch - 2)))
         });
         let (cells, own) = (Vec::from_iter(cells), label.height() + LABEL_GAP);
-        let tallest = cells
-            .iter()
-            .map(|texts| height(texts))
-            .max()
-            .unwrap_or_default()
-            + LABEL_GAP;
-        let (start, room) = if is_narrow {
-            (y + own, tallest)
-        } else {
-            (y, tallest.max(own).max(least))
-        };
-        shapes.extend(stacked(
-            vec![label],
-            (x, y),
-            if is_narrow { own } else { room },
-        ));
+        let tallest = cells.iter().map(|texts| height(texts)).max().unwrap_or_default() + LABEL_GAP;
+        let (start, room) =
+            if is_narrow { (y + own, tallest) } else { (y, tallest.max(own).max(least)) };
+        shapes.extend(stacked(vec![label], (x, y), if is_narrow { own } else { room }));
         for (index, texts) in (0..).zip(cells) {
-            shapes.extend(stacked(
-                texts,
-                (x + labels + index * pitch + pitch / 2, start),
-                room,
-            ));
+            shapes.extend(stacked(texts, (x + labels + index * pitch + pitch / 2, start), room));
         }
         y = start + room;
     }
@@ -87,11 +60,7 @@ pub(super) fn draw(frame: Frame, (x, top): Point, rows: Vec<Row>, marked: Option
 }
 
 pub(super) fn heading(text: Text, is_marked: bool) -> Vec<Text> {
-    let colour = if is_marked {
-        Colour::ACCENT
-    } else {
-        Colour::DIM
-    };
+    let colour = if is_marked { Colour::ACCENT } else { Colour::DIM };
     vec![text.bold().colour(colour)]
 }
 
@@ -106,9 +75,7 @@ pub(super) fn outcome(outcome: &Outcome, text: impl Fn(Message) -> Text) -> Vec<
         true => text(outcome.word()).bold().colour(Colour::WARNING),
         false => verdict(text(outcome.word()), outcome.loss.is_some()),
     };
-    let condition = outcome
-        .condition()
-        .map(|own| text(own).size(TEXT_SIZE).dim());
+    let condition = outcome.condition().map(|own| text(own).size(TEXT_SIZE).dim());
     [word].into_iter().chain(condition).collect()
 }
 

@@ -64,12 +64,7 @@ pub(crate) fn draw_label(
 ) -> Area {
     let stage = route.and_then(|route| route.stages.get(index));
     let (x, y, line) = (area.x + NUMBER_WIDTH, area.y + TITLE_Y, size + LEADING);
-    figure.add(
-        Text::new((index + 1).to_string())
-            .size(size + 1)
-            .bold()
-            .at(area.x, y),
-    );
+    figure.add(Text::new((index + 1).to_string()).size(size + 1).bold().at(area.x, y));
     let title = frame.say(stage.map_or_else(|| title.into(), |stage| stage.title.clone()));
     let title = Text::new(title).size(size + 1).bold();
     let title_area = Area::new(x, area.y, title.width(), 2 * TITLE_Y);
@@ -92,10 +87,7 @@ impl Route {
             let words = frame.say(stage.words.clone());
             format!("{title}: {words}{arithmetic}.")
         });
-        let end = self
-            .coordinator
-            .iter()
-            .map(|id| self.flavor.broker_name(id));
+        let end = self.coordinator.iter().map(|id| self.flavor.broker_name(id));
         let end = end.map(|broker| frame.say(naming(keys::FIGURE_ROUTE_END, &broker)));
         let sentences = [frame.say(start)].into_iter().chain(stages).chain(end);
         Figure {
@@ -107,28 +99,16 @@ impl Route {
     /// Names the group. The words before its name give way to a whole name, or if little would be left of it.
     pub(crate) fn draw_heading(&self, frame: Frame, area: Area, size: i32, figure: &mut Figure) {
         let label = Text::new(frame.say(keys::FIGURE_ROUTE_OF)).size(size).dim();
-        let name = Text::name(&self.group)
-            .size(size)
-            .bold()
-            .colour(Colour::ON_ACCENT);
+        let name = Text::name(&self.group).size(size).bold().colour(Colour::ON_ACCENT);
         let (mut x, y) = (area.x, area.centre_y());
         let room = area.width - 2 * PILL_PADDING;
-        let needed = if name.width() <= room {
-            name.width()
-        } else {
-            CUT_NAME_WIDTH_MIN
-        };
+        let needed = if name.width() <= room { name.width() } else { CUT_NAME_WIDTH_MIN };
         if label.width() + INSET + needed <= room {
             x += label.width() + INSET;
             figure.add(label.at(area.x, y));
         }
         let name = name.fit(area.right() - x - 2 * PILL_PADDING);
-        let pill = Area::new(
-            x,
-            y - PILL_RADIUS,
-            name.width() + 2 * PILL_PADDING,
-            2 * PILL_RADIUS,
-        );
+        let pill = Area::new(x, y - PILL_RADIUS, name.width() + 2 * PILL_PADDING, 2 * PILL_RADIUS);
         figure.add(Shape::rect(pill, PILL_RADIUS).fill(Colour::ACCENT));
         figure.add(name.at(x + PILL_PADDING, y).class("route-group"));
     }
@@ -153,9 +133,7 @@ impl Route {
                 } else {
                     Line::straight((x, previous.bottom()), (x, area.y - 1))
                 };
-                figure
-                    .shapes
-                    .extend(line.style(Colour::ACCENT, 2).arrow(""));
+                figure.shapes.extend(line.style(Colour::ACCENT, 2).arrow(""));
             }
             previous = Some(area);
             figure.add(
@@ -178,27 +156,14 @@ impl Route {
                         .stroke(Colour::ACCENT, 2),
                 );
             }
-            titles.push(Area::new(
-                area.x,
-                area.y,
-                title_width + 2 * INSET,
-                TARGET_SIZE,
-            ));
+            titles.push(Area::new(area.x, area.y, title_width + 2 * INSET, TARGET_SIZE));
             let mut arithmetic = stage.arithmetic(frame);
             let rest = Area::new(x, y + LINE_HEIGHT, width, area.height - INSET - LINE_HEIGHT);
             let words = stage.words(frame, rest, TEXT_SIZE);
             let beside = arithmetic.take_if(|text| {
                 words.height() >= rest.height && title_width + INSET / 2 + text.width() <= width
             });
-            figure.add(
-                title
-                    .colour(if has_menus {
-                        Colour::ACCENT
-                    } else {
-                        Colour::INK
-                    })
-                    .at(x, y),
-            );
+            figure.add(title.colour(if has_menus { Colour::ACCENT } else { Colour::INK }).at(x, y));
             let beside = beside.map(|text| text.right().at(x + width, y));
             figure.shapes.extend(beside);
             stage.draw_words(frame, rest, TEXT_SIZE, arithmetic, figure);
@@ -218,12 +183,10 @@ impl Stage {
         let text = |words: &Message| Text::new(frame.say(words.clone())).size(size);
         let forms = std::iter::once(&self.words).chain(&self.shorter);
         let mut whole = forms.map(|words| text(words).wrap(room.width, usize::MAX));
-        whole
-            .find(|words| words.height() <= room.height)
-            .unwrap_or_else(|| {
-                let shortest = text(self.shorter.last().unwrap_or(&self.words));
-                shortest.wrap(room.width, slots(room.height, size + LEADING))
-            })
+        whole.find(|words| words.height() <= room.height).unwrap_or_else(|| {
+            let shortest = text(self.shorter.last().unwrap_or(&self.words));
+            shortest.wrap(room.width, slots(room.height, size + LEADING))
+        })
     }
 
     /// The middle of the first line is at the top of `area`.
@@ -237,14 +200,7 @@ impl Stage {
     ) {
         let arithmetic = arithmetic.map(|text| text.wrap(area.width, 2));
         let room = area.height - arithmetic.as_ref().map_or(0, Text::height);
-        let words = self.words(
-            frame,
-            Area {
-                height: room,
-                ..area
-            },
-            size,
-        );
+        let words = self.words(frame, Area { height: room, ..area }, size);
         let below = area.y + words.height();
         figure.add(words.colour(self.colour).at(area.x, area.y));
         let arithmetic = arithmetic.map(|text| text.at(area.x, below));

@@ -93,20 +93,14 @@ impl<'v> Lookup<'v> {
             && self.owner.broker != Some(broker)
             && count != self.view.brokers().slots();
         let arithmetic = modulo(keys::FIGURE_FORMER_MODULO, count, old.route.slot?);
-        is_cause.then(|| Former {
-            broker: broker.into(),
-            arithmetic,
-        })
+        is_cause.then(|| Former { broker: broker.into(), arithmetic })
     }
 
     /// A broker's place among the cards, which are in the order of node ids.
     fn card_of(self, id: &str) -> u32 {
         let (brokers, order) = (self.view.brokers(), broker_order(&id.into()));
         let all = (0..brokers.len()).filter_map(|index| brokers.id(index));
-        u32_of(
-            all.filter(|other| broker_order(&(*other).into()) < order)
-                .count(),
-        )
+        u32_of(all.filter(|other| broker_order(&(*other).into()) < order).count())
     }
 
     fn pin_stage(self, old: Self, is_by_controller: bool, scene: &Scene) -> Stage {
@@ -120,9 +114,7 @@ impl<'v> Lookup<'v> {
             }
             (_, Some(new))
                 if !is_recorded
-                    && scene
-                        .broker(new)
-                        .is_some_and(|broker| broker.health == Health::Dead) =>
+                    && scene.broker(new).is_some_and(|broker| broker.health == Health::Dead) =>
             {
                 (naming(keys::FIGURE_PIN_DEAD, new), Colour::ERROR)
             }
@@ -172,10 +164,9 @@ impl<'v> Lookup<'v> {
             _ if brokers.divisor() != Divisor::default() => {
                 (selects(keys::FIGURE_SLOT_OF_ALIVE), Colour::DIM)
             }
-            _ if let Some(id) = self.preferred().filter(|id| self.card_of(id) != slot) => (
-                selects(keys::FIGURE_SLOT_SORTED).with("broker", shown(id)),
-                Colour::DIM,
-            ),
+            _ if let Some(id) = self.preferred().filter(|id| self.card_of(id) != slot) => {
+                (selects(keys::FIGURE_SLOT_SORTED).with("broker", shown(id)), Colour::DIM)
+            }
             _ => (selects(keys::FIGURE_SLOT_SELECTED), Colour::DIM),
         };
         Stage {
@@ -205,29 +196,21 @@ impl<'v> Lookup<'v> {
             true => keys::FIGURE_FALLBACK_CHOICE,
             false => keys::FIGURE_FALLBACK_CHOICE_SORTED,
         };
-        Message::new(key)
-            .with("rule", vec![rule])
-            .with("fallback", shown(broker))
+        Message::new(key).with("rule", vec![rule]).with("fallback", shown(broker))
     }
 
     fn alive_stage(self, old: Self, is_pinned: bool, scene: &Scene) -> Stage {
         let alive = u32_of(self.view.brokers().alive().len());
         let stage = |words: Message, colour| Stage::new(keys::FIGURE_ALIVE_SET, words, colour);
-        let real = |id| {
-            scene
-                .broker(id)
-                .map_or(Health::Dead, |broker| broker.health)
-        };
+        let real = |id| scene.broker(id).map_or(Health::Dead, |broker| broker.health);
         let broker = match self.owner.broker {
             None | Some("") if alive == 0 => {
                 return stage(keys::FIGURE_NONE_ALIVE.into(), Colour::ERROR);
             }
             Some(id) if !is_pinned => id,
             Some(_)
-                if let Some(id) = self
-                    .owner
-                    .hash_broker
-                    .filter(|id| Some(*id) != self.preferred()) =>
+                if let Some(id) =
+                    self.owner.hash_broker.filter(|id| Some(*id) != self.preferred()) =>
             {
                 return stage(naming(keys::FIGURE_FALLBACK_UNUSED, id), Colour::FAINT);
             }
@@ -247,10 +230,7 @@ impl<'v> Lookup<'v> {
             };
             let words = about(key).with("choice", vec![choice.clone()]);
             let brief = Message::new(keys::FIGURE_FALLBACK_BRIEF).with("fallback", shown(broker));
-            return Stage {
-                shorter: vec![choice, brief],
-                ..stage(words, Colour::ACCENT)
-            };
+            return Stage { shorter: vec![choice, brief], ..stage(words, Colour::ACCENT) };
         }
         let has_returned = old.falls_back() && old.preferred() == Some(broker);
         match real(broker) {

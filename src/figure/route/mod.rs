@@ -99,7 +99,5 @@ pub(super) fn naming(key: Key, broker: &str) -> Message {
 }
 
 fn modulo(key: Key, divisor: u32, result: u32) -> Message {
-    Message::new(key)
-        .with("divisor", divisor)
-        .with("result", result)
+    Message::new(key).with("divisor", divisor).with("result", result)
 }

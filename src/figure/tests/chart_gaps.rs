@@ -46,22 +46,14 @@ fn chart(scenario: &Scenario) -> Vec<Element> {
     let session = Session::open(scenario, None).unwrap().finish().unwrap();
     let ownership = Ownership::with_recovery(session.primary().playback(), "search");
     let track = Track::new(String::new(), Arc::new(ownership), Workload::default());
-    let frame = Frame {
-        width: 1240,
-        height: 500,
-        locale: Locale::English,
-    };
+    let frame = Frame { width: 1240, height: 500, locale: Locale::English };
     let figure = chart::draw(frame, &[track], Workload::default()).figure;
     let shapes = figure.all_shapes();
     Vec::from_iter(shapes.iter().map(|shape| shape.element(Palette::Light)))
 }
 
 fn of_class<'e>(elements: &'e [Element], class: &str) -> Vec<&'e Element> {
-    Vec::from_iter(
-        elements
-            .iter()
-            .filter(|element| attribute(element, "class") == class),
-    )
+    Vec::from_iter(elements.iter().filter(|element| attribute(element, "class") == class))
 }
 
 /// The widths of the gaps in ms of the time axis, and the error that rounding to pixels allows.
@@ -120,27 +112,14 @@ fn each_compared_run_is_labelled_with_its_own_peak_lag() {
         Arc::new(Ownership::of(session.primary().playback(), "search"))
     });
     let peaks = histories.each_ref().map(|history| {
-        grouped(
-            history
-                .lag(workload)
-                .samples
-                .iter()
-                .map(|(_, backlog)| backlog.lag)
-                .max()
-                .unwrap(),
-        )
+        grouped(history.lag(workload).samples.iter().map(|(_, backlog)| backlog.lag).max().unwrap())
     });
     assert_ne!(peaks[0], peaks[1]);
     let tracks = histories.map(|history| Track::new(String::new(), history, workload));
-    let frame = Frame {
-        width: 1240,
-        height: 500,
-        locale: Locale::English,
-    };
+    let frame = Frame { width: 1240, height: 500, locale: Locale::English };
     let texts = Drawing::of(&chart::draw(frame, &tracks, workload).figure).texts;
-    let labelled = texts
-        .iter()
-        .filter_map(|text| text.strip_prefix("peak: ")?.strip_suffix(" records"));
+    let labelled =
+        texts.iter().filter_map(|text| text.strip_prefix("peak: ")?.strip_suffix(" records"));
     assert_eq!(Vec::from_iter(labelled), peaks);
 }
 
@@ -155,11 +134,7 @@ fn a_gap_that_ends_with_the_chart_has_a_duration_beside_an_open_one() {
     assert!(open.is_waiting());
     history.rows.push(open);
     let track = Track::new(String::new(), history.into(), Workload::default());
-    let frame = Frame {
-        width: 1240,
-        height: 500,
-        locale: Locale::English,
-    };
+    let frame = Frame { width: 1240, height: 500, locale: Locale::English };
     let chart = Drawing::of(&chart::draw(frame, &[track], Workload::default()).figure);
     let label = &chart.of_class("timer").next().unwrap().text;
     assert!(label.contains(" s without a consumer"), "{label}");
@@ -172,17 +147,10 @@ fn a_drill_leaves_out_no_part_of_a_long_outage() {
         {"at": 30_000, "client": "stop", "id": "before"},
         {"at": 7_200_000, "client": "start", "id": "after", "group": "g"}]});
     let file = scenario::parse(&file.to_string()).unwrap();
-    let session = Session::open(&file, Some(7_240_000))
-        .unwrap()
-        .finish()
-        .unwrap();
+    let session = Session::open(&file, Some(7_240_000)).unwrap().finish().unwrap();
     let history = Arc::new(Ownership::of(session.primary().playback(), "g"));
     let track = Track::new("g".into(), history, Workload::default()).for_drill(false);
-    let frame = Frame {
-        width: 900,
-        height: 300,
-        locale: Locale::English,
-    };
+    let frame = Frame { width: 900, height: 300, locale: Locale::English };
     let chart = chart::draw(frame, &[track], Workload::default());
     let drawing = Drawing::of(&chart.figure);
     assert_eq!(drawing.count("break"), 0);

@@ -19,28 +19,18 @@ pub fn chart_of(session: &Session, runs: &[Run], frame: Frame) -> Chart {
 pub fn drawn(session: &Session, frame: Frame) -> Figure {
     let mut chart = chart_of(session, session.runs(), frame);
     let positions = Vec::from_iter(session.runs().iter().map(Run::position));
-    chart
-        .figure
-        .parts
-        .push(chart.playhead(session.now(), &positions));
+    chart.figure.parts.push(chart.playhead(session.now(), &positions));
     chart.figure
 }
 
 pub fn attribute<'e>(element: &'e Element, name: &str) -> &'e str {
-    let found = element
-        .attributes
-        .iter()
-        .find(|(attribute, _)| *attribute == name);
+    let found = element.attributes.iter().find(|(attribute, _)| *attribute == name);
     found.map_or("", |(_, value)| value)
 }
 
 /// The most groups of each row, according to the text equivalent of a run.
 pub fn peaks(run: &Figure) -> Vec<usize> {
-    let listed = run
-        .description
-        .split(". ")
-        .filter(|text| text.trim().starts_with("Peak"));
+    let listed = run.description.split(". ").filter(|text| text.trim().starts_with("Peak"));
     let rows = listed.flat_map(|text| text.split(", "));
-    rows.map(|row| crate::phrases::number(row.rsplit(' ').next().unwrap()))
-        .collect()
+    rows.map(|row| crate::phrases::number(row.rsplit(' ').next().unwrap())).collect()
 }

@@ -28,14 +28,8 @@ enum Harm {
     Truncation,
 }
 
-const HARMS: [Harm; 6] = [
-    Harm::Nothing,
-    Harm::Lost,
-    Harm::Lower,
-    Harm::Broker,
-    Harm::Stall,
-    Harm::Truncation,
-];
+const HARMS: [Harm; 6] =
+    [Harm::Nothing, Harm::Lost, Harm::Lower, Harm::Broker, Harm::Stall, Harm::Truncation];
 /// 2026-01-01T00:00:00Z.
 const START_MS: i64 = 1_767_225_600_000;
 
@@ -87,10 +81,7 @@ impl Cluster {
             .enumerate()
             .filter_map(|(index, (at, _))| Some((format!("t/{index}"), (*at)?)));
         let offsets = json!({"offsets": BTreeMap::from_iter(offsets)});
-        let files = [
-            ("assignment.json", assignment),
-            ("__consumer_offsets/billing.json", offsets),
-        ];
+        let files = [("assignment.json", assignment), ("__consumer_offsets/billing.json", offsets)];
         Vec::from(files.map(|(path, text)| File {
             modified_ms: Some(START_MS + self.minute * 60_000),
             ..File::new(format!("__cluster/{path}"), text.to_string())
@@ -136,17 +127,9 @@ fn generate(seed: u64) -> (Overview, Truth) {
     if harm == Harm::Nothing && is_kafka {
         truth.insert("billing".into(), ([Some(2 * count), Some(count)], false));
     }
-    let clusters =
-        [(old, false, 0), (new, is_down, 3)].map(|(partitions, is_down, minute)| Cluster {
-            partitions,
-            is_down,
-            minute,
-        });
-    let write = if is_kafka {
-        Cluster::tables
-    } else {
-        Cluster::volume
-    };
+    let clusters = [(old, false, 0), (new, is_down, 3)]
+        .map(|(partitions, is_down, minute)| Cluster { partitions, is_down, minute });
+    let write = if is_kafka { Cluster::tables } else { Cluster::volume };
     (compare(clusters.each_ref().map(write), is_kafka), truth)
 }
 
@@ -157,23 +140,15 @@ fn compare(files: [Vec<File>; 2], is_kafka: bool) -> Overview {
     };
     if is_kafka {
         let [old, new] = files.map(|files| Tables::read_copy(&files).unwrap());
-        return of(Pair {
-            copies: Copies::Tables([&old.0, &new.0]),
-            extras: [&old.1, &new.1],
-        });
+        return of(Pair { copies: Copies::Tables([&old.0, &new.0]), extras: [&old.1, &new.1] });
     }
     let [old, new] = files.map(|files| Volume::read_copy(files, Locale::English));
-    of(Pair {
-        copies: Copies::Volumes([&old.0, &new.0]),
-        extras: [&old.1, &new.1],
-    })
+    of(Pair { copies: Copies::Volumes([&old.0, &new.0]), extras: [&old.1, &new.1] })
 }
 
 fn numbers(text: &str) -> Vec<u64> {
     let text = text.replace(',', "");
-    text.split(|c: char| !c.is_ascii_digit())
-        .filter_map(|digits| digits.parse().ok())
-        .collect()
+    text.split(|c: char| !c.is_ascii_digit()).filter_map(|digits| digits.parse().ok()).collect()
 }
 
 fn check(figure: &Figure, truth: &Truth) {
@@ -186,15 +161,11 @@ fn check(figure: &Figure, truth: &Truth) {
         let mut bars = Vec::new();
         for row in &panel[1..] {
             let (values, is_harmed) = left.remove(&row.texts[0]).expect(&row.texts[0]);
-            let is_tinted = !row.elements[0]
-                .attributes
-                .contains(&("fill", "#ffffff".into()));
+            let is_tinted = !row.elements[0].attributes.contains(&("fill", "#ffffff".into()));
             assert_eq!(is_tinted, is_harmed, "harm in {:?}", row.texts);
             assert_eq!(row.count("gone") == 1, is_harmed && values[1] < values[0]);
-            for ((class, value), text) in ["before", "after"]
-                .into_iter()
-                .zip(values)
-                .zip(&row.texts[1..])
+            for ((class, value), text) in
+                ["before", "after"].into_iter().zip(values).zip(&row.texts[1..])
             {
                 let width = row
                     .of_class(class)
@@ -206,10 +177,8 @@ fn check(figure: &Figure, truth: &Truth) {
                 let change = value
                     .zip(values[0])
                     .map(|(new, old)| if has_loss { old } else { new.abs_diff(old) });
-                let (said, true_ones) = (
-                    numbers(text),
-                    Vec::from_iter(value.or(values[0]).into_iter().chain(change)),
-                );
+                let (said, true_ones) =
+                    (numbers(text), Vec::from_iter(value.or(values[0]).into_iter().chain(change)));
                 assert!(
                     true_ones.starts_with(&said) && said.len() >= usize::from(value.is_some()),
                     "label {text} of {values:?}"
@@ -227,10 +196,7 @@ fn check(figure: &Figure, truth: &Truth) {
     }
     if !left.is_empty() {
         let harmed = |rows: &Truth| rows.values().filter(|(_, is_harmed)| *is_harmed).count();
-        assert_eq!(
-            harmed(&left),
-            harmed(truth).saturating_sub(truth.len() - left.len())
-        );
+        assert_eq!(harmed(&left), harmed(truth).saturating_sub(truth.len() - left.len()));
         assert_eq!(
             numbers(&parts.last().unwrap().texts[0]),
             [left.len() as u64, harmed(&left) as u64]
@@ -241,11 +207,7 @@ fn check(figure: &Figure, truth: &Truth) {
 fn judge(overview: &Overview, truth: &Truth) {
     for width in [366, 600, 809] {
         for locale in [Locale::English, Locale::Chinese] {
-            let frame = Frame {
-                width,
-                height: 0,
-                locale,
-            };
+            let frame = Frame { width, height: 0, locale };
             let figure = copies::draw(frame, overview, [&"a-long-name-".repeat(9), "after"]);
             assert!(
                 width < 809
@@ -271,18 +233,9 @@ fn only_a_pass_without_a_doubt_continues_the_rollout() {
     assert_eq!(passed, Some(Urgency::ContinueRollout));
     assert_eq!(failed, Some(Urgency::StopRollout));
     assert_eq!(without_time, Some(Urgency::Check));
-    let close = [0, 1].map(|minute| {
-        Cluster {
-            partitions: vec![(Some(5), 5)],
-            is_down: false,
-            minute,
-        }
-        .tables()
-    });
-    assert_eq!(
-        compare(close.clone(), true).answer.urgency,
-        Some(Urgency::Wait)
-    );
+    let close = [0, 1]
+        .map(|minute| Cluster { partitions: vec![(Some(5), 5)], is_down: false, minute }.tables());
+    assert_eq!(compare(close.clone(), true).answer.urgency, Some(Urgency::Wait));
     let untimed = close.map(|mut files| {
         files[2].text.as_mut().unwrap().replace_range(..20, "");
         files
@@ -303,13 +256,7 @@ fn recorded_losses_are_drawn_as_their_files_show_them() {
     for (names, is_kafka) in [
         (["gates/before", "gates/erased"], false),
         (["clusters/volume-before", "clusters/volume-after"], false),
-        (
-            [
-                "rehearsals/kafka-partial-loss/before",
-                "rehearsals/kafka-partial-loss/after",
-            ],
-            true,
-        ),
+        (["rehearsals/kafka-partial-loss/before", "rehearsals/kafka-partial-loss/after"], true),
     ] {
         let files = names.map(|name| {
             let bytes = std::fs::read(orrery_testing::tests().join(format!("cases/{name}.tar.gz")))
@@ -333,18 +280,12 @@ fn recorded_losses_are_drawn_as_their_files_show_them() {
 
 fn offsets_of_billing(files: &[File]) -> BTreeMap<String, u64> {
     let text = |name| {
-        files
-            .iter()
-            .find(|file| file.path.rsplit('/').next() == Some(name))?
-            .text
-            .as_deref()
+        files.iter().find(|file| file.path.rsplit('/').next() == Some(name))?.text.as_deref()
     };
     if let Some(json) = text("billing.json") {
         let file: Value = serde_json::from_str(json).unwrap();
         let offsets = file["offsets"].as_object().unwrap().iter();
-        return offsets
-            .map(|(key, at)| (key.replace('/', "-"), at.as_u64().unwrap()))
-            .collect();
+        return offsets.map(|(key, at)| (key.replace('/', "-"), at.as_u64().unwrap())).collect();
     }
     let rows = text("groups.txt").unwrap().lines().filter_map(|line| {
         let cells = Vec::from_iter(line.strip_prefix("billing ")?.split_whitespace());

@@ -9,11 +9,7 @@ use crate::drawing::Drawing;
 use crate::figures::{assert_says, draw};
 use crate::support::*;
 
-const FRAME: Frame = Frame {
-    width: 1024,
-    height: 400,
-    locale: Locale::English,
-};
+const FRAME: Frame = Frame { width: 1024, height: 400, locale: Locale::English };
 
 fn returned() -> Session {
     after(&example(), [kill("kaas-1"), Edit::Start("kaas-1".into())])
@@ -31,22 +27,13 @@ fn after_a_scaling_either_the_hash_or_a_pin_has_decided() {
     assert!(!says(&by_hash, "pin decides"));
 
     let by_pin = after(&returned(), [Edit::AddBroker(None)]);
-    assert_says(
-        &draw(&by_pin, "billing"),
-        &["pin decides", "stayed, held by a pin"],
-    );
+    assert_says(&draw(&by_pin, "billing"), &["pin decides", "stayed, held by a pin"]);
     assert!(!says(&by_pin, "by hash"));
 
     let removed = after(&returned(), [Edit::RemoveBroker("kaas-1".into())]);
     assert!(says(&removed, "from kaas-1, by hash"));
-    let rule = Edit::SetRule {
-        rule: "firstEntry".into(),
-        variant: "rendezvous".into(),
-    };
-    assert!(says(
-        &after(&example(), [rule, Edit::AddBroker(None)]),
-        "by pin"
-    ));
+    let rule = Edit::SetRule { rule: "firstEntry".into(), variant: "rendezvous".into() };
+    assert!(says(&after(&example(), [rule, Edit::AddBroker(None)]), "by pin"));
 }
 
 /// The headings of the cards that name a move.
@@ -58,10 +45,7 @@ fn arrivals(session: &Session) -> Vec<String> {
 #[test]
 fn a_card_says_what_decided_when_the_group_moved() {
     let twice = after(&example(), [Edit::AddBroker(None), Edit::AddBroker(None)]);
-    assert_eq!(
-        arrivals(&twice),
-        [1, 2, 0, 0, 2].map(|from| format!("from kaas-{from}, by hash"))
-    );
+    assert_eq!(arrivals(&twice), [1, 2, 0, 0, 2].map(|from| format!("from kaas-{from}, by hash")));
     assert!(says(&twice, "Moved by hash, and then pinned to kaas-0"));
     let killed = after(&example(), [kill("kaas-1")]);
     assert_eq!(arrivals(&killed), ["from kaas-1, by fallback"]);
@@ -73,15 +57,9 @@ fn a_card_says_what_decided_when_the_group_moved() {
 #[test]
 fn the_alive_set_says_the_rule_of_the_fallback() {
     let by_id = after(&example(), [rule("fallback", "by-id"), kill("kaas-1")]);
-    assert!(says(
-        &by_id,
-        "2 brokers are alive; its hash mod 2 picks the "
-    ));
+    assert!(says(&by_id, "2 brokers are alive; its hash mod 2 picks the "));
     let last = after(&example(), [kill("kaas-1"), kill("kaas-2")]);
-    assert!(says(
-        &last,
-        "1 broker is alive; slot 1 mod 1 picks the first, kaas-0"
-    ));
+    assert!(says(&last, "1 broker is alive; slot 1 mod 1 picks the first, kaas-0"));
 }
 
 #[test]
@@ -108,32 +86,18 @@ fn a_second_crash_during_a_failover_names_no_other_origin_and_keeps_no_members()
     assert!(!reason.text().contains("kaas-1"), "{}", reason.text());
     let chart = placement::history_of_systems(FRAME, &session, None);
     let texts = Drawing::of(&chart).texts;
-    assert!(
-        texts.contains(&"move; members rejoin".to_owned()),
-        "{texts:?}"
-    );
+    assert!(texts.contains(&"move; members rejoin".to_owned()), "{texts:?}");
     assert!(!texts.contains(&"move; members stay".to_owned()));
 }
 
 #[test]
 fn no_consumer_is_hatched_with_few_groups_too_and_no_broker_is_not() {
-    let edits = [
-        kill("kaas-0"),
-        kill("kaas-1"),
-        kill("kaas-2"),
-        Edit::Start("kaas-1".into()),
-    ];
-    let drawing = Drawing::of(&placement::history_of_systems(
-        FRAME,
-        &after(&example(), edits),
-        None,
-    ));
+    let edits = [kill("kaas-0"), kill("kaas-1"), kill("kaas-2"), Edit::Start("kaas-1".into())];
+    let drawing =
+        Drawing::of(&placement::history_of_systems(FRAME, &after(&example(), edits), None));
     let is_hatched = |class| {
         let mut attributes = drawing.of_class(class).next().unwrap().attributes.iter();
         attributes.any(|(name, value)| *name == "fill" && value.starts_with("url("))
     };
-    assert_eq!(
-        ["pause", "paused", "no-broker"].map(is_hatched),
-        [true, true, false]
-    );
+    assert_eq!(["pause", "paused", "no-broker"].map(is_hatched), [true, true, false]);
 }

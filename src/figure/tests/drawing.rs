@@ -16,11 +16,7 @@ impl Drawing {
     pub fn of(figure: &Figure) -> Self {
         let elements = elements(figure);
         let texts = elements.iter().map(text).filter(|text| !text.is_empty());
-        Self {
-            area: figure.area,
-            texts: texts.collect(),
-            elements,
-        }
+        Self { area: figure.area, texts: texts.collect(), elements }
     }
 
     pub fn count(&self, class: &str) -> usize {

@@ -35,21 +35,9 @@ fn designs() -> Vec<Rules> {
 fn drawn(sequence: &Sequence) -> Figure {
     let picture = Picture::Events(value::name("Title"), sequence.clone());
     let draw = |width, locale| {
-        let figure = review::bare(
-            Frame {
-                width,
-                height: 0,
-                locale,
-            },
-            &picture,
-        );
+        let figure = review::bare(Frame { width, height: 0, locale }, &picture);
         let drawing = Drawing::of(&figure);
-        assert_eq!(
-            collisions(&drawing),
-            [""; 0],
-            "{width}: {}",
-            figure.description
-        );
+        assert_eq!(collisions(&drawing), [""; 0], "{width}: {}", figure.description);
         assert!(
             !drawing.texts.iter().any(|text| text.contains('…')),
             "{width}: {:?}",
@@ -70,10 +58,8 @@ fn replayed(text: &str, events: u64) -> Vec<BTreeMap<String, Offsets>> {
     let scenario = scenario::parse(text).unwrap();
     let mut simulation = scenario.start(None).unwrap();
     let (_, steps) = scenario.steps.split_last().unwrap();
-    let mut steps = steps
-        .iter()
-        .filter(|step| !matches!(step.action, Action::Expect(_)))
-        .peekable();
+    let mut steps =
+        steps.iter().filter(|step| !matches!(step.action, Action::Expect(_))).peekable();
     let state = |event| {
         let end = FIRST_EVENT_MS + event * EVENT_MS - 1;
         while let Some(step) = steps.next_if(|step| step.at <= end) {
@@ -82,27 +68,14 @@ fn replayed(text: &str, events: u64) -> Vec<BTreeMap<String, Offsets>> {
         }
         simulation.advance_to(end).unwrap();
         let cluster = simulation.system().kaas().unwrap();
-        let file = cluster
-            .group_offsets(GROUP, None)
-            .file
-            .into_iter()
-            .flatten();
+        let file = cluster.group_offsets(GROUP, None).file.into_iter().flatten();
         let stored = file.flat_map(|file| file.offsets).map(|one| one.offset);
         let memories = ["kaas-0", "kaas-1"].map(|broker| {
-            let cached = cluster
-                .group_offsets(GROUP, Some(broker))
-                .memory
-                .into_iter()
-                .flatten();
-            (
-                format!("Memory of {broker}"),
-                cached.filter_map(|one| one.offset).collect(),
-            )
+            let cached = cluster.group_offsets(GROUP, Some(broker)).memory.into_iter().flatten();
+            (format!("Memory of {broker}"), cached.filter_map(|one| one.offset).collect())
         });
         BTreeMap::from_iter(
-            memories
-                .into_iter()
-                .chain([("billing.json".to_owned(), stored.collect())]),
+            memories.into_iter().chain([("billing.json".to_owned(), stored.collect())]),
         )
     };
     (0..=events).map(state).collect()
@@ -115,29 +88,16 @@ fn every_counterexample_about_offsets_has_the_offsets_of_the_model_in_each_row()
         let mut search = OffsetsSearch::new(design, 6).unwrap();
         while search.search(100).unwrap() {}
         let searched = Searched::of_offsets(&search, design);
-        for verdict in searched
-            .report
-            .verdicts
-            .iter()
-            .filter(|own| !own.steps.is_empty())
-        {
-            let sequence = searched
-                .counterexample(verdict.invariant, None)
-                .unwrap()
-                .sequence
-                .unwrap();
+        for verdict in searched.report.verdicts.iter().filter(|own| !own.steps.is_empty()) {
+            let sequence =
+                searched.counterexample(verdict.invariant, None).unwrap().sequence.unwrap();
             let (run, figure) = (sequence.runs.last().unwrap(), drawn(&sequence));
             assert!(run.is_broken, "{}", figure.description);
-            let model = replayed(
-                verdict.scenario.as_ref().unwrap(),
-                verdict.steps.len() as u64,
-            );
+            let model = replayed(verdict.scenario.as_ref().unwrap(), verdict.steps.len() as u64);
             // A row ends where the next event is not the load of an assignment that the row has written.
             let steps = Vec::from_iter(verdict.steps.iter().map(|step| step.text()));
             let is_load = |index: usize| {
-                steps
-                    .get(index)
-                    .is_some_and(|step| step.contains("loads the latest"))
+                steps.get(index).is_some_and(|step| step.contains("loads the latest"))
             };
             let is_change = |index: usize| steps[index].contains("assignment");
             let ends = (1..=steps.len()).filter(|end| !(is_load(*end) && is_change(end - 1)));
@@ -168,10 +128,7 @@ fn every_counterexample_about_offsets_has_the_offsets_of_the_model_in_each_row()
                 rows_checked += 1;
             }
             let panel = Drawing::of(figure.parts.last().unwrap());
-            let texts = panel
-                .of_class("offset")
-                .map(text)
-                .filter(|text| text != "×");
+            let texts = panel.of_class("offset").map(text).filter(|text| text != "×");
             assert_eq!(Vec::from_iter(texts), numbers);
         }
     }
@@ -180,38 +137,18 @@ fn every_counterexample_about_offsets_has_the_offsets_of_the_model_in_each_row()
 
 #[test]
 fn every_counterexample_about_ownership_with_a_scenario_has_a_row_for_each_event() {
-    let bounds = Bounds {
-        brokers: 3,
-        groups: 2,
-        depth: 4,
-        states: 100_000,
-    };
+    let bounds = Bounds { brokers: 3, groups: 2, depth: 4, states: 100_000 };
     let mut texts = Vec::new();
-    for design in designs()
-        .into_iter()
-        .filter(|design| !design.changes_offsets())
-    {
+    for design in designs().into_iter().filter(|design| !design.changes_offsets()) {
         let mut search = TwoSearches::new(bounds, design).unwrap();
         while search.search(1_000) {}
         let searched = Searched::of_ownership(search.combined_report(), design);
-        for verdict in searched
-            .report
-            .verdicts
-            .iter()
-            .filter(|own| own.scenario.is_some())
-        {
-            let sequence = searched
-                .counterexample(verdict.invariant, None)
-                .unwrap()
-                .sequence;
+        for verdict in searched.report.verdicts.iter().filter(|own| own.scenario.is_some()) {
+            let sequence = searched.counterexample(verdict.invariant, None).unwrap().sequence;
             let sequence = sequence.unwrap_or_else(|| panic!("{}: {design:?}", verdict.invariant));
             assert_eq!(sequence.runs[0].rows.len(), verdict.steps.len() + 1);
             let text = drawn(&sequence).description;
-            if verdict
-                .sentence
-                .text()
-                .starts_with("Two brokers never accept")
-            {
+            if verdict.sentence.text().starts_with("Two brokers never accept") {
                 texts.push(text);
             }
         }
@@ -242,10 +179,6 @@ fn the_figure_of_the_readme_is_current() {
     let table = Table::of(design.unwrap()).unwrap();
     let outcome = table.main_outcome().unwrap();
     let title = value::name("How kaas rewinds an offset, and a proposal that keeps it");
-    let svg = review::svg(
-        &title,
-        &[Picture::of_outcome(outcome).unwrap()],
-        Locale::English,
-    );
+    let svg = review::svg(&title, &[Picture::of_outcome(outcome).unwrap()], Locale::English);
     orrery_testing::golden("../docs/lost-offset.svg", &svg);
 }

@@ -15,11 +15,7 @@ use serde_json::json;
 use crate::charts::attribute;
 use crate::drawing::{Drawing, text};
 
-const FRAME: Frame = Frame {
-    width: 1240,
-    height: 500,
-    locale: Locale::English,
-};
+const FRAME: Frame = Frame { width: 1240, height: 500, locale: Locale::English };
 
 fn edited(session: &Session, edits: impl IntoIterator<Item = Edit>) -> Session {
     let apply = |session: Session, edit| session.edit(&edit).unwrap().finish().unwrap();
@@ -37,10 +33,7 @@ fn kill() -> Edit {
 }
 
 fn rule(rule: &str, variant: &str) -> Edit {
-    Edit::SetRule {
-        rule: rule.into(),
-        variant: variant.into(),
-    }
+    Edit::SetRule { rule: rule.into(), variant: variant.into() }
 }
 
 pub fn draw(session: &Session, group: &str) -> Figure {
@@ -55,11 +48,7 @@ pub fn draw(session: &Session, group: &str) -> Figure {
 }
 
 pub fn elements(figure: &Figure) -> Vec<Element> {
-    figure
-        .all_shapes()
-        .iter()
-        .map(|shape| shape.element(Palette::Light))
-        .collect()
+    figure.all_shapes().iter().map(|shape| shape.element(Palette::Light)).collect()
 }
 
 pub fn count(figure: &Figure, class: &str) -> usize {
@@ -74,20 +63,14 @@ pub fn texts(figure: &Figure) -> Vec<String> {
 pub fn assert_says(figure: &Figure, expected: &[&str]) {
     let texts = texts(figure);
     for text in expected {
-        assert!(
-            texts.iter().any(|drawn| drawn == text),
-            "{text} is not in {texts:?}"
-        );
+        assert!(texts.iter().any(|drawn| drawn == text), "{text} is not in {texts:?}");
     }
 }
 
 #[test]
 fn the_route_explains_a_slot_that_is_not_the_node_id() {
     let (groups, kind) = (vec!["search".into()], NewGroups::Inactive);
-    let session = edited(
-        &Session::with_brokers(13).unwrap(),
-        [Edit::AddGroups { groups, kind }],
-    );
+    let session = edited(&Session::with_brokers(13).unwrap(), [Edit::AddGroups { groups, kind }]);
     let group = session.primary().scene().group("search").unwrap();
     let (slot, broker) = (group.slot.unwrap(), group.coordinator.as_ref().unwrap());
     assert_ne!(**broker, format!("kaas-{slot}"));
@@ -101,10 +84,7 @@ fn the_route_explains_a_slot_that_is_not_the_node_id() {
 fn compared_runs_draw_a_group_at_one_size() {
     let groups = Vec::from_iter((0..300).map(|number| format!("group-{number}").into()));
     let kind = NewGroups::Inactive;
-    let even = edited(
-        &Session::with_brokers(7).unwrap(),
-        [Edit::AddGroups { groups, kind }],
-    );
+    let even = edited(&Session::with_brokers(7).unwrap(), [Edit::AddGroups { groups, kind }]);
     let sessions = [edited(&even, [kill()]), even];
     let scenes = || sessions.iter().map(|session| &**session.primary().scene());
     let side = |session: &Session, height, compared: usize| {
@@ -129,26 +109,15 @@ fn compared_runs_draw_a_group_at_one_size() {
 fn the_file_says_how_many_pins_the_controller_has_added() {
     let says_so = |session: &Session| {
         let texts = texts(&draw(session, "search"));
-        texts
-            .into_iter()
-            .find(|text| text.contains("The controller has"))
+        texts.into_iter().find(|text| text.contains("The controller has"))
     };
     assert_eq!(
         says_so(&example([kill()])).as_deref(),
         Some("version 2, on the shared volume. The controller has pinned 6 groups.")
     );
-    let pin = |group: &str| Edit::Pin {
-        groups: vec![group.into()],
-        broker: Some("kaas-0".into()),
-    };
-    let count = |edits: Vec<Edit>| {
-        Some(
-            says_so(&example(edits))?
-                .split("volume. ")
-                .last()?
-                .to_owned(),
-        )
-    };
+    let pin = |group: &str| Edit::Pin { groups: vec![group.into()], broker: Some("kaas-0".into()) };
+    let count =
+        |edits: Vec<Edit>| Some(says_so(&example(edits))?.split("volume. ").last()?.to_owned());
     assert_eq!(count(vec![pin("search")]), None);
     // The controller has pinned orders to kaas-2, and search not at all.
     assert_eq!(
@@ -184,30 +153,16 @@ fn a_crash_draws_the_fallback_and_a_trail_to_the_new_coordinator() {
 
 #[test]
 fn a_pin_bypasses_the_hash_until_its_broker_dies() {
-    let pinned = example([Edit::Pin {
-        groups: vec!["search".into()],
-        broker: Some("kaas-2".into()),
-    }]);
+    let pinned =
+        example([Edit::Pin { groups: vec!["search".into()], broker: Some("kaas-2".into()) }]);
     let figure = draw(&pinned, "search");
     assert_says(
         &figure,
-        &[
-            "A new pin moved it to kaas-2",
-            "Skipped. Its hash would select kaas-1",
-        ],
+        &["A new pin moved it to kaas-2", "Skipped. Its hash would select kaas-1"],
     );
-    assert_eq!(
-        ["route-pin", "route-hash"].map(|class| count(&figure, class)),
-        [1, 0]
-    );
+    assert_eq!(["route-pin", "route-hash"].map(|class| count(&figure, class)), [1, 0]);
     let lost = draw(&edited(&pinned, [Edit::Kill("kaas-2".into())]), "search");
-    assert_says(
-        &lost,
-        &[
-            "Was pinned to kaas-2, but that pin was removed",
-            "from kaas-2, by hash",
-        ],
-    );
+    assert_says(&lost, &["Was pinned to kaas-2, but that pin was removed", "from kaas-2, by hash"]);
 }
 
 #[test]
@@ -215,11 +170,7 @@ fn kafka_routes_by_offsets_partition() {
     let session = example([]).show(Systems::Kafka).unwrap().finish().unwrap();
     assert_says(
         &draw(&session, "search"),
-        &[
-            "The group id hashes to -906,336,856",
-            "|hash| mod 50 = 6",
-            "no. 6 and 16 more",
-        ],
+        &["The group id hashes to -906,336,856", "|hash| mod 50 = 6", "no. 6 and 16 more"],
     );
 }
 
@@ -227,20 +178,13 @@ fn kafka_routes_by_offsets_partition() {
 fn copies_stay_without_the_sweep_and_a_late_broker_is_a_second_owner() {
     let drain = Edit::Drain("kaas-1".into());
     let notes = |session: &Session, note: &str| {
-        texts(&draw(session, "search"))
-            .iter()
-            .filter(|text| *text == note)
-            .count()
+        texts(&draw(session, "search")).iter().filter(|text| *text == note).count()
     };
     assert_eq!(notes(&example([drain.clone()]), "4 moved to kaas-2"), 1);
     let unswept = example([rule("sweep", "none"), drain.clone()]);
     assert_eq!(notes(&unswept, "4 stale groups in memory"), 1);
-    let late = example([
-        Edit::SetManual(true),
-        drain,
-        Edit::Recompute,
-        Edit::Read(Some("kaas-2".into())),
-    ]);
+    let late =
+        example([Edit::SetManual(true), drain, Edit::Recompute, Edit::Read(Some("kaas-2".into()))]);
     assert_eq!(notes(&late, "accepted by two brokers"), 2);
     assert_says(&draw(&late, "search"), &["still on assignment v1"]);
 }
@@ -249,15 +193,10 @@ fn copies_stay_without_the_sweep_and_a_late_broker_is_a_second_owner() {
 fn pins_are_called_a_record_of_the_hash_only_if_they_agree_with_it() {
     let says = |session: Session| {
         let texts = crate::drawing::Drawing::of(&draw(&session, "analytics")).texts;
-        texts
-            .iter()
-            .any(|text| text.contains("only after the hash had decided"))
+        texts.iter().any(|text| text.contains("only after the hash had decided"))
     };
     assert!(says(example([Edit::AddBroker(None)])));
-    assert!(!says(example([
-        rule("firstEntry", "rendezvous"),
-        Edit::AddBroker(None)
-    ])));
+    assert!(!says(example([rule("firstEntry", "rendezvous"), Edit::AddBroker(None)])));
 }
 
 #[test]
@@ -273,13 +212,8 @@ fn a_card_says_when_the_file_lists_its_broker_otherwise() {
         .unwrap();
     let mut file: serde_json::Value = serde_json::from_str(&file).unwrap();
     file["brokers"][2]["health"] = "dead".into();
-    let session = edited(
-        &session,
-        [Edit::WriteAssignment {
-            text: file.to_string(),
-            raise_version: false,
-        }],
-    );
+    let session =
+        edited(&session, [Edit::WriteAssignment { text: file.to_string(), raise_version: false }]);
     assert_says(&draw(&session, "search"), &["running", "listed as dead"]);
 }
 
@@ -297,115 +231,61 @@ fn only_moves_from_healthy_brokers_that_the_real_rule_avoids_are_needless() {
         "search",
         "shipping",
     ];
-    let add = Edit::AddGroups {
-        groups: groups.map(Into::into).into(),
-        kind: NewGroups::Inactive,
-    };
-    let variant = edited(
-        &Session::empty().unwrap(),
-        [add, rule("divisor", "alive-count"), kill()],
-    );
-    let real = variant
-        .vary(Variation::RealRules)
-        .unwrap()
-        .finish()
-        .unwrap();
+    let add = Edit::AddGroups { groups: groups.map(Into::into).into(), kind: NewGroups::Inactive };
+    let variant = edited(&Session::empty().unwrap(), [add, rule("divisor", "alive-count"), kill()]);
+    let real = variant.vary(Variation::RealRules).unwrap().finish().unwrap();
     let [ours, theirs] = [&variant, &real].map(|session| session.primary().scene());
     assert_eq!((ours.moved, theirs.moved), (7, 4));
+    assert_eq!((needless_moves(ours, theirs), needless_moves(theirs, ours)), (3, 0));
+    let options = ClusterOptions { baseline: Some(theirs), ..ClusterOptions::new(FRAME, ours) };
     assert_eq!(
-        (needless_moves(ours, theirs), needless_moves(theirs, ours)),
-        (3, 0)
-    );
-    let options = ClusterOptions {
-        baseline: Some(theirs),
-        ..ClusterOptions::new(FRAME, ours)
-    };
-    assert_eq!(
-        count(
-            &cluster::draw(&ClusterState::of_run(variant.primary()), options),
-            "needless"
-        ),
+        count(&cluster::draw(&ClusterState::of_run(variant.primary()), options), "needless"),
         3
     );
 }
 
 #[test]
 fn a_variation_follows_the_clock_of_its_session() {
-    let crash = Edit::Consumer {
-        id: "search-1".into(),
-        command: Box::new(Command::Crash),
-    };
-    let mut session = example([crash])
-        .show(Systems::Kafka)
-        .unwrap()
-        .finish()
-        .unwrap();
-    let variations = [
-        session.protocol_variations(Some("search")),
-        session.membership_variations(None),
-    ]
-    .concat();
+    let crash = Edit::Consumer { id: "search-1".into(), command: Box::new(Command::Crash) };
+    let mut session = example([crash]).show(Systems::Kafka).unwrap().finish().unwrap();
+    let variations =
+        [session.protocol_variations(Some("search")), session.membership_variations(None)].concat();
     assert_eq!(variations.len(), 5);
     for variation in variations {
         let mut other = session.vary(variation).unwrap().finish().unwrap();
         assert_eq!(other.primary().skipped(), [], "{variation:?}");
         assert!(
-            [
-                other.protocol_variations(None)[0],
-                other.membership_variations(None)[0]
-            ]
-            .contains(&variation)
+            [other.protocol_variations(None)[0], other.membership_variations(None)[0]]
+                .contains(&variation)
         );
         for at in [30_000, 5_000] {
             session.seek_time(at);
             other.follow(&session);
-            assert_eq!(
-                (other.now(), other.actions_started()),
-                (at, session.actions_started())
-            );
+            assert_eq!((other.now(), other.actions_started()), (at, session.actions_started()));
         }
     }
 }
 
 #[test]
 fn many_brokers_and_groups_have_one_count_and_name_the_origin() {
-    let groups = (0..200)
-        .map(|number| format!("app-{number}").into())
-        .collect();
+    let groups = (0..200).map(|number| format!("app-{number}").into()).collect();
     let session = example([
         Edit::Scale(12),
-        Edit::AddGroups {
-            groups,
-            kind: NewGroups::Inactive,
-        },
+        Edit::AddGroups { groups, kind: NewGroups::Inactive },
         Edit::Kill("kaas-7".into()),
     ]);
     let (figure, moved) = (draw(&session, "app-1"), session.primary().scene().moved);
-    assert_says(
-        &figure,
-        &["from kaas-7, by fallback", &format!("{moved} moved away")],
-    );
+    assert_says(&figure, &["from kaas-7, by fallback", &format!("{moved} moved away")]);
     assert!(moved > 5 && count(&figure, "moved") > 3);
-    assert_eq!(
-        ["count", "trail"].map(|class| count(&figure, class)),
-        [12, 0]
-    );
+    assert_eq!(["count", "trail"].map(|class| count(&figure, class)), [12, 0]);
 }
 
 #[test]
 fn names_are_in_the_order_of_their_numbers() {
-    let groups = (1..=20)
-        .map(|number| format!("app-{number}").into())
-        .collect();
+    let groups = (1..=20).map(|number| format!("app-{number}").into()).collect();
     let session = edited(
         &Session::empty().unwrap(),
-        [
-            Edit::Scale(1),
-            Edit::AddGroups {
-                groups,
-                kind: NewGroups::Inactive,
-            },
-        ],
+        [Edit::Scale(1), Edit::AddGroups { groups, kind: NewGroups::Inactive }],
     );
     let numbers = texts(&draw(&session, "other"))
         .into_iter()
@@ -415,28 +295,14 @@ fn names_are_in_the_order_of_their_numbers() {
 
 #[test]
 fn every_scenario_is_drawn_in_both_languages_at_any_width() {
-    let all = [
-        "scenarios",
-        "scenarios/clients",
-        "scenarios/consumer-groups",
-    ]
-    .map(files)
-    .concat();
+    let all = ["scenarios", "scenarios/clients", "scenarios/consumer-groups"].map(files).concat();
     assert!(all.len() > 100);
     for (index, file) in all.iter().enumerate() {
-        let (width, locale) = (
-            [320, 600, 800, 1160][index % 4],
-            [Locale::English, Locale::Chinese][index / 4 % 2],
-        );
-        let svg = figure::of_scenario(
-            parse(file),
-            &Options {
-                width,
-                locale,
-                ..Options::default()
-            },
-        )
-        .unwrap();
+        let (width, locale) =
+            ([320, 600, 800, 1160][index % 4], [Locale::English, Locale::Chinese][index / 4 % 2]);
+        let svg =
+            figure::of_scenario(parse(file), &Options { width, locale, ..Options::default() })
+                .unwrap();
         assert!(
             !svg.contains("{$") && !svg.contains("=\"-0") && !svg.contains("width=\"-"),
             "{}",
@@ -449,19 +315,14 @@ fn every_scenario_is_drawn_in_both_languages_at_any_width() {
 fn user_text_stays_text() {
     let hostile = "</text><script>a&b</script>\u{1}\u{ffff}\u{202e}";
     let file = json!({"scenario": 1, "name": "t", "title": hostile, "flavor": "kafka", "steps": [{"client": "start", "id": "c", "group": hostile}]});
-    let svg = figure::of_scenario(
-        scenario::parse(&file.to_string()).unwrap(),
-        &Options::default(),
-    )
-    .unwrap();
+    let svg = figure::of_scenario(scenario::parse(&file.to_string()).unwrap(), &Options::default())
+        .unwrap();
     let tags: BTreeSet<_> = svg
         .split('<')
         .skip(1)
         .filter_map(|tag| tag.trim_start_matches('/').split([' ', '>']).next())
         .collect();
-    let allowed = [
-        "defs", "desc", "g", "path", "pattern", "rect", "svg", "text", "title", "tspan",
-    ];
+    let allowed = ["defs", "desc", "g", "path", "pattern", "rect", "svg", "text", "title", "tspan"];
     assert_eq!(Vec::from_iter(tags), allowed);
     assert!(
         svg.contains("&lt;script&gt;a&amp;b") && !svg.contains(['\u{1}', '\u{ffff}', '\u{202e}'])
@@ -474,10 +335,7 @@ fn a_large_group_is_summarised() {
     let file = json!({"scenario": 1, "name": "t", "title": "t", "flavor": "kafka", "topics": {"t": 2000}, "steps": steps});
     let svg = figure::of_scenario(
         scenario::parse(&file.to_string()).unwrap(),
-        &Options {
-            at: Some(40_000),
-            ..Options::default()
-        },
+        &Options { at: Some(40_000), ..Options::default() },
     )
     .unwrap();
     for text in [
@@ -508,33 +366,20 @@ fn a_deployment_draws_the_run_that_it_reports() {
     }
     let ends = comparison.outcomes.iter().map(|run| run.ownership().end);
     assert!(BTreeSet::from_iter(ends).len() > 1);
-    let chart = figure::chart::draw_deployment(
-        Frame {
-            height: 1200,
-            ..FRAME
-        },
-        &comparison,
-        false,
-    );
+    let chart = figure::chart::draw_deployment(Frame { height: 1200, ..FRAME }, &comparison, false);
     for (plot, outcome) in chart.parts.iter().zip(&comparison.outcomes) {
         // Assumed commits go on after a run's end, so that its lag does not grow there.
         assert_eq!(outcome.ownership().workload, None);
-        let bars = elements(plot)
-            .into_iter()
-            .filter(|shape| shape.tag == "rect");
+        let bars = elements(plot).into_iter().filter(|shape| shape.tag == "rect");
         let right = |bar| ["x", "width"].map(|name| attribute(&bar, name).parse::<i32>().unwrap());
-        let at_edge = bars
-            .map(right)
-            .filter(|[x, width]| x + width == plot.area.right());
+        let at_edge = bars.map(right).filter(|[x, width]| x + width == plot.area.right());
         assert!(at_edge.count() >= 8, "{}", plot.description);
     }
 }
 
 fn incident(files: &[(&str, &str)]) -> Figure {
     let mut inputs = orrery_diagnose::Inputs::default();
-    files
-        .iter()
-        .for_each(|(name, text)| inputs.add(name, text.as_bytes()));
+    files.iter().for_each(|(name, text)| inputs.add(name, text.as_bytes()));
     let report = inputs.report(orrery_diagnose::Options::default());
     figure::incident::draw(FRAME, &report, &report.diagnoses[0]).unwrap()
 }
@@ -546,16 +391,9 @@ fn pods_with_one_client_id_have_a_lane_each() {
         "{joined}09:06:00 WARN [Consumer clientId=c, groupId=g] consumer poll timeout has expired.\n"
     );
     let figure = incident(&[("logs/pod-a.log", joined), ("logs/pod-b.log", &failed)]);
-    assert_eq!(
-        (count(&figure, "member"), count(&figure, "evidence")),
-        (2, 1)
-    );
+    assert_eq!((count(&figure, "member"), count(&figure, "evidence")), (2, 1));
     for label in ["c · pod-a.log", "c · pod-b.log"] {
-        assert!(
-            texts(&figure).contains(&label.to_owned()),
-            "{:?}",
-            texts(&figure)
-        );
+        assert!(texts(&figure).contains(&label.to_owned()), "{:?}", texts(&figure));
     }
 }
 
@@ -566,13 +404,7 @@ fn evidence_that_the_timeline_folds_is_drawn() {
             "09:00:0{second} WARN [Consumer clientId=c, groupId=g] consumer poll timeout has expired.\n"
         )
     };
-    assert_eq!(
-        count(
-            &incident(&[("app.log", &[1, 2, 3].map(line).concat())]),
-            "evidence"
-        ),
-        3
-    );
+    assert_eq!(count(&incident(&[("app.log", &[1, 2, 3].map(line).concat())]), "evidence"), 3);
 }
 
 #[test]
@@ -602,14 +434,7 @@ fn an_export_marks_a_group_as_moved_only_if_it_existed_before_the_move() {
 #[test]
 fn the_name_of_a_compared_run_is_whole_on_a_phone() {
     let (session, title) = (example([]), "Faulty rule: Sweep of owned groups only");
-    let (run, frame) = (
-        session.primary(),
-        Frame {
-            width: 366,
-            height: 0,
-            ..FRAME
-        },
-    );
+    let (run, frame) = (session.primary(), Frame { width: 366, height: 0, ..FRAME });
     let options = ClusterOptions {
         caption: Some((title, "4 moves")),
         ..ClusterOptions::new(frame, run.scene())

@@ -16,11 +16,7 @@ fn drawings(log: &str) -> Vec<Drawing> {
     let investigation = inputs.investigate_for_figures();
     let activity = investigation.activity(0);
     let frames = [1000, 840, 366].into_iter().flat_map(|width| {
-        [Locale::English, Locale::Chinese].map(|locale| Frame {
-            width,
-            height: 0,
-            locale,
-        })
+        [Locale::English, Locale::Chinese].map(|locale| Frame { width, height: 0, locale })
     });
     let figures = frames.filter_map(|frame| draw_activity(frame, &activity));
     let all = Vec::from_iter(figures.map(|figure| Drawing::of(&figure)));
@@ -33,12 +29,7 @@ fn drawings(log: &str) -> Vec<Drawing> {
 }
 
 fn attribute<'e>(element: &'e Element, name: &str) -> &'e str {
-    &element
-        .attributes
-        .iter()
-        .find(|(key, _)| *key == name)
-        .unwrap()
-        .1
+    &element.attributes.iter().find(|(key, _)| *key == name).unwrap().1
 }
 
 fn number(element: &Element, name: &str) -> f64 {
@@ -75,10 +66,7 @@ fn partitions_gaps_timer_and_ticks_are_those_of_the_log() {
         let (mut expiry, mut over) = (0, 0);
         let times = random.one_of(&[1, 2, 30]);
         for _ in 0..times {
-            let (at, late) = (
-                now + limit + 300 + random.below(200),
-                10 + random.below(100),
-            );
+            let (at, late) = (now + limit + 300 + random.below(200), 10 + random.below(100));
             if late > over {
                 (expiry, over) = (at, late);
             }
@@ -97,9 +85,7 @@ fn partitions_gaps_timer_and_ticks_are_those_of_the_log() {
         for drawing in all {
             let texts = |class| {
                 Vec::from_iter(
-                    drawing
-                        .of_class(class)
-                        .map(|one| one.text.replace("个分区", "partitions")),
+                    drawing.of_class(class).map(|one| one.text.replace("个分区", "partitions")),
                 )
             };
             assert_eq!(
@@ -114,17 +100,11 @@ fn partitions_gaps_timer_and_ticks_are_those_of_the_log() {
             );
             // The bracket gives the scale, with which all else must agree.
             let path = attribute(drawing.of_class("timer").next().unwrap(), "d");
-            let path: Vec<f64> = path
-                .split(['M', ' ', 'v', 'h'])
-                .flat_map(str::parse)
-                .collect();
+            let path: Vec<f64> = path.split(['M', ' ', 'v', 'h']).flat_map(str::parse).collect();
             let assert_at = |x: f64, second: u64| {
                 let expected =
                     path[0] + path[3] * (1.0 + (second as f64 - expiry as f64) / limit as f64);
-                assert!(
-                    (x - expected).abs() <= 3.0,
-                    "seed {seed}: {x} is not {expected}"
-                );
+                assert!((x - expected).abs() <= 3.0, "seed {seed}: {x} is not {expected}");
             };
             assert_eq!(drawing.count("out"), 1, "seed {seed}");
             for band in drawing.of_class("out") {
@@ -133,12 +113,10 @@ fn partitions_gaps_timer_and_ticks_are_those_of_the_log() {
             }
             for tick in drawing.of_class("tick") {
                 let parts = tick.text.split(':').zip([3_600, 60, 1]);
-                let of_day: u64 = parts
-                    .map(|(part, unit)| part.parse::<u64>().unwrap() * unit)
-                    .sum();
-                let second = [of_day, of_day + 86_400]
-                    .into_iter()
-                    .min_by_key(|at| at.abs_diff(expiry));
+                let of_day: u64 =
+                    parts.map(|(part, unit)| part.parse::<u64>().unwrap() * unit).sum();
+                let second =
+                    [of_day, of_day + 86_400].into_iter().min_by_key(|at| at.abs_diff(expiry));
                 assert_at(number(tick, "x"), second.unwrap());
                 ticks += 1;
             }
@@ -150,22 +128,11 @@ fn partitions_gaps_timer_and_ticks_are_those_of_the_log() {
 #[test]
 fn what_the_log_does_not_show_is_not_drawn() {
     let unjoined = &drawings(&line(900, "c", EXPIRED))[0];
-    assert_eq!(
-        ["member", "partition"].map(|class| unjoined.count(class)),
-        [0, 0]
-    );
+    assert_eq!(["member", "partition"].map(|class| unjoined.count(class)), [0, 0]);
     let log = line(0, "c", JOINED) + &line(20, "c", EXPIRED);
-    assert!(
-        drawings(&log)[0]
-            .texts
-            .concat()
-            .contains("max.poll.interval.ms: at most 20 s")
-    );
+    assert!(drawings(&log)[0].texts.concat().contains("max.poll.interval.ms: at most 20 s"));
     let untimed = &drawings(&Vec::from_iter(log.lines().map(|line| &line[20..])).join("\n"))[0];
-    assert_eq!(
-        ["tick", "timer", "out"].map(|class| untimed.count(class)),
-        [0, 0, 1]
-    );
+    assert_eq!(["tick", "timer", "out"].map(|class| untimed.count(class)), [0, 0, 1]);
 }
 
 #[test]
@@ -173,22 +140,16 @@ fn the_consumer_at_fault_is_drawn_among_many() {
     let joins = String::from_iter((0..9).map(|index| line(0, &format!("c{index}"), JOINED)));
     let drawing = &drawings(&(joins + &line(310, "c7", EXPIRED)))[0];
     assert_eq!(drawing.of_class("lane").next().unwrap().text, "c7");
-    assert!(drawing.texts.contains(&format!(
-        "Consumers not drawn: {}.",
-        9 - drawing.count("lane")
-    )));
+    assert!(
+        drawing.texts.contains(&format!("Consumers not drawn: {}.", 9 - drawing.count("lane")))
+    );
 }
 
 #[test]
 fn samples_are_legible_and_healthy_ones_show_no_fault() {
     let mut drawn = 0;
     for set in ["reports", "clients", "field", "second"] {
-        for case in orrery_testing::tests()
-            .join("cases/logs")
-            .join(set)
-            .read_dir()
-            .unwrap()
-        {
+        for case in orrery_testing::tests().join("cases/logs").join(set).read_dir().unwrap() {
             let path = case.unwrap().path().join("input.log");
             if !path.exists() {
                 continue;

@@ -31,10 +31,7 @@ pub fn lines(element: &Element) -> Vec<(String, Area)> {
         return Vec::new();
     }
     let attribute = |element: &Element, name: &str| {
-        let found = element
-            .attributes
-            .iter()
-            .find(|(attribute, _)| *attribute == name);
+        let found = element.attributes.iter().find(|(attribute, _)| *attribute == name);
         found.map(|(_, value)| value.clone())
     };
     let number = |element: &Element, name| {
@@ -65,10 +62,7 @@ pub fn lines(element: &Element) -> Vec<(String, Area)> {
                 Some("end") => width,
                 _ => 0,
             };
-        (
-            span.text.clone(),
-            Area::new(left, baseline - size * 3 / 4, width, size * 9 / 10),
-        )
+        (span.text.clone(), Area::new(left, baseline - size * 3 / 4, width, size * 9 / 10))
     });
     lines.filter(|(text, _)| !text.trim().is_empty()).collect()
 }

@@ -13,11 +13,7 @@ use crate::drawing::Drawing;
 use crate::figures::{assert_says, count};
 use crate::support::*;
 
-const FRAME: Frame = Frame {
-    width: 1024,
-    height: 700,
-    locale: Locale::English,
-};
+const FRAME: Frame = Frame { width: 1024, height: 700, locale: Locale::English };
 
 fn draw(session: &Session, diagnosed: Option<&Diagnosed>, density: Density) -> Figure {
     let run = session.primary();
@@ -28,10 +24,7 @@ fn draw(session: &Session, diagnosed: Option<&Diagnosed>, density: Density) -> F
         group: Some("no such group"),
         ..ClusterOptions::new(FRAME, run.scene())
     };
-    cluster::draw(
-        &state.marking(diagnosed).marking_risk(Some(&at_risk)),
-        options,
-    )
+    cluster::draw(&state.marking(diagnosed).marking_risk(Some(&at_risk)), options)
 }
 
 /// Each row with the index of its card, and whether that broker coordinates the group.
@@ -68,17 +61,11 @@ fn no_row_has_two_marks_in_any_phase() {
 #[test]
 fn consumers_that_use_the_former_coordinator_are_marked_on_its_card() {
     let mut session = after(&old_example(), [pin("billing", Some("kaas-0"))]);
-    let load = session
-        .phases()
-        .iter()
-        .position(|phase| phase.kind == PhaseKind::Load);
+    let load = session.phases().iter().position(|phase| phase.kind == PhaseKind::Load);
     session.seek_phase(load.unwrap());
     let figure = draw(&session, None, Density::Chips);
     let rings = rows(&figure).filter(|(.., row)| marks(row) > count(row, "at-risk"));
-    assert_eq!(
-        Vec::from_iter(rings.map(|(card, is_own, _)| (card, is_own))),
-        [(1, false)]
-    );
+    assert_eq!(Vec::from_iter(rings.map(|(card, is_own, _)| (card, is_own))), [(1, false)]);
 }
 
 #[test]
@@ -86,9 +73,7 @@ fn the_risk_is_marked_once_the_groups_have_moved() {
     let mut session = begin(&old_example(), kill("kaas-1"));
     let corners = |session: &Session| {
         let figure = draw(session, None, Density::Chips);
-        rows(&figure)
-            .map(|(.., row)| count(row, "at-risk"))
-            .sum::<usize>()
+        rows(&figure).map(|(.., row)| count(row, "at-risk")).sum::<usize>()
     };
     assert_eq!(corners(&session), 0);
     session.finish_playing();
@@ -106,21 +91,13 @@ fn a_group_that_has_lost_offsets_stays_harmed() {
         let figure = draw(&session, None, Density::Chips);
         let harmed = rows(&figure).filter(|(.., row)| count(row, "harmed") == 1);
         let texts = Vec::from_iter(harmed.map(|(.., row)| Drawing::of(row).texts.join(" ")));
-        assert_eq!(
-            Vec::from_iter(texts.iter().map(|text| text.trim())),
-            ["billing offsets lost"]
-        );
+        assert_eq!(Vec::from_iter(texts.iter().map(|text| text.trim())), ["billing offsets lost"]);
     }
 }
 
 #[test]
 fn every_group_and_broker_that_a_diagnosis_finds_is_marked() {
-    let found = |id: &str, tone| {
-        (
-            id.to_owned(),
-            (tone, orrery_analysis::registry::LAG.label()),
-        )
-    };
+    let found = |id: &str, tone| (id.to_owned(), (tone, orrery_analysis::registry::LAG.label()));
     let diagnosed = Diagnosed {
         named: None,
         groups: [
@@ -133,13 +110,7 @@ fn every_group_and_broker_that_a_diagnosis_finds_is_marked() {
     };
     let figure = draw(&example(), Some(&diagnosed), Density::Chips);
     let label = orrery_analysis::registry::LAG.label().text();
-    let labels = Drawing::of(&figure)
-        .texts
-        .into_iter()
-        .filter(|text| *text == label);
+    let labels = Drawing::of(&figure).texts.into_iter().filter(|text| *text == label);
     assert_eq!((count(&figure, "harmed"), labels.count()), (3, 4));
-    assert_says(
-        &draw(&example(), Some(&diagnosed), Density::Dots),
-        &["harmed", "needs a check"],
-    );
+    assert_says(&draw(&example(), Some(&diagnosed), Density::Dots), &["harmed", "needs a check"]);
 }

@@ -55,10 +55,7 @@ fn kaas(random: &mut Random) -> (Cluster, Overview) {
         );
         let mut groups = BTreeMap::new();
         for number in 0..random.one_of(&[1, 2, 5, 40]) {
-            let group = format!(
-                "{}{index}-{number}",
-                "billing-".repeat(random.one_of(&[1, 6]))
-            );
+            let group = format!("{}{index}-{number}", "billing-".repeat(random.one_of(&[1, 6])));
             let (content, harm) = match random.below(rarity) {
                 0 if harm.is_none() => ("{", Some(["bad offsets file", "Offset 无法加载"])),
                 _ => (
@@ -66,10 +63,7 @@ fn kaas(random: &mut Random) -> (Cluster, Overview) {
                     harm,
                 ),
             };
-            files.push(File::new(
-                format!("__consumer_offsets/{group}.json"),
-                content,
-            ));
+            files.push(File::new(format!("__consumer_offsets/{group}.json"), content));
             pins.push(json!({"groupId": group, "broker": id, "epoch": 1}));
             groups.insert(group, harm);
         }
@@ -98,51 +92,27 @@ fn kafka(random: &mut Random) -> (Cluster, Overview) {
     let mut list = "GROUP  STATE\n".to_owned();
     for group in (0..=random.below(30)).map(|number| format!("g{number}")) {
         list += &format!("{group:7}Stable\n");
-        let hash = group
-            .bytes()
-            .fold(0, |hash, byte| hash * 31 + u32::from(byte));
+        let hash = group.bytes().fold(0, |hash, byte| hash * 31 + u32::from(byte));
         let (id, harm) = match format!("broker-{}", hash % count) {
             id if cluster[&id].state.is_none() => (id, AT_RISK),
             _ => (NO_BROKER[0].to_owned(), UNSERVED),
         };
-        cluster
-            .entry(id)
-            .or_default()
-            .groups
-            .insert(group, Some(harm));
+        cluster.entry(id).or_default().groups.insert(group, Some(harm));
     }
-    let tables = Tables::read([("topic", &*topic), ("list", &*list)])
-        .ok()
-        .unwrap();
-    (
-        cluster,
-        Overview::of_tables(&Analysis::new(&tables, &mut Ignore::default())),
-    )
+    let tables = Tables::read([("topic", &*topic), ("list", &*list)]).ok().unwrap();
+    (cluster, Overview::of_tables(&Analysis::new(&tables, &mut Ignore::default())))
 }
 
 fn digits(text: &str) -> usize {
-    text.replace(|c: char| !c.is_ascii_digit(), "")
-        .parse()
-        .unwrap_or(0)
+    text.replace(|c: char| !c.is_ascii_digit(), "").parse().unwrap_or(0)
 }
 
 fn judge(cluster: &Cluster, overview: &Overview) {
     for (language, locale) in [Locale::English, Locale::Chinese].into_iter().enumerate() {
         for width in [366, 809, 1200] {
-            let figure = overview::draw(
-                Frame {
-                    width,
-                    height: 0,
-                    locale,
-                },
-                overview,
-            );
+            let figure = overview::draw(Frame { width, height: 0, locale }, overview);
             assert_eq!(collisions(&Drawing::of(&figure)), [""; 0]);
-            assert!(
-                width < 800 || figure.area.height <= 520,
-                "{:?}",
-                figure.area
-            );
+            assert!(width < 800 || figure.area.height <= 520, "{:?}", figure.area);
             assert_eq!(figure.parts.len(), cluster.len());
             for card in &figure.parts {
                 let drawn = Drawing::of(card);
@@ -157,24 +127,13 @@ fn judge(cluster: &Cluster, overview: &Overview) {
                     is_dashed,
                     broker.state.is_some() || said("broker") == NO_BROKER[language]
                 );
-                assert!(
-                    broker
-                        .state
-                        .is_none_or(|words| said("state") == words[language])
-                );
+                assert!(broker.state.is_none_or(|words| said("state") == words[language]));
                 for chip in &card.parts {
                     let id = chip.description.split(", ").next().unwrap();
-                    assert_eq!(
-                        Drawing::of(chip).texts[1],
-                        broker.groups[id].unwrap()[language]
-                    );
+                    assert_eq!(Drawing::of(chip).texts[1], broker.groups[id].unwrap()[language]);
                 }
                 let harmed = broker.groups.values().flatten().count();
-                assert_eq!(
-                    card.parts.len() + count("affected"),
-                    harmed,
-                    "affected groups"
-                );
+                assert_eq!(card.parts.len() + count("affected"), harmed, "affected groups");
                 // A tile has one count.
                 if harmed == 0 || !card.parts.is_empty() {
                     assert_eq!(count("others"), broker.groups.len() - harmed);
@@ -209,28 +168,18 @@ fn the_groups_of_the_samples_are_where_kaas_found_them() {
         let overview = of_volume(&crate::samples::volume(name));
         for locale in [Locale::English, Locale::Chinese] {
             for width in [366, 809, 1200] {
-                let figure = overview::draw(
-                    Frame {
-                        width,
-                        height: 0,
-                        locale,
-                    },
-                    &overview,
-                );
+                let figure = overview::draw(Frame { width, height: 0, locale }, &overview);
                 assert_eq!(collisions(&Drawing::of(&figure)), [""; 0]);
                 for card in &figure.parts {
                     let drawn = Drawing::of(card);
-                    let own = groups
-                        .iter()
-                        .filter(|(_, group)| group["owner"] == drawn.texts[0]);
+                    let own = groups.iter().filter(|(_, group)| group["owner"] == drawn.texts[0]);
                     let own = Vec::from_iter(own.map(|(id, _)| shown(id)));
                     let counts = drawn.of_class("affected").chain(drawn.of_class("others"));
                     let counted: usize = counts.map(|count| digits(&text(count))).sum();
                     assert_eq!(card.parts.len() + counted, own.len(), "{name}");
                     for chip in &card.parts {
                         assert!(
-                            own.iter()
-                                .any(|id| chip.description.starts_with(&format!("{id}, ")))
+                            own.iter().any(|id| chip.description.starts_with(&format!("{id}, ")))
                         );
                     }
                 }
@@ -243,9 +192,6 @@ fn the_groups_of_the_samples_are_where_kaas_found_them() {
 #[should_panic(expected = "affected groups")]
 fn the_judge_notices_a_group_that_is_left_out() {
     let (cluster, mut overview) = kafka(&mut Random::new(1));
-    overview
-        .cards
-        .iter_mut()
-        .find_map(|card| card.affected.pop());
+    overview.cards.iter_mut().find_map(|card| card.affected.pop());
     judge(&cluster, &overview);
 }

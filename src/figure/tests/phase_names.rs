@@ -13,44 +13,24 @@ const PHONE: (i32, i32) = (366, 0);
 
 fn draw(session: &Session, (width, height): (i32, i32), locale: Locale) -> Figure {
     let run = session.primary();
-    let (name, frame) = (
-        session.phase_name(run),
-        Frame {
-            width,
-            height,
-            locale,
-        },
-    );
-    let options = ClusterOptions {
-        has_controls: true,
-        ..ClusterOptions::new(frame, run.scene())
-    };
+    let (name, frame) = (session.phase_name(run), Frame { width, height, locale });
+    let options = ClusterOptions { has_controls: true, ..ClusterOptions::new(frame, run.scene()) };
     cluster::draw(&ClusterState::of_run(run).naming(name.as_ref()), options)
 }
 
 /// The name of the phase, and the broker whose card it touches.
 fn label(session: &Session, figure: &Figure) -> Option<String> {
-    let label = figure
-        .parts
-        .last()
-        .filter(|part| Drawing::of(part).count("phase-name") == 1)?;
+    let label = figure.parts.last().filter(|part| Drawing::of(part).count("phase-name") == 1)?;
     let (x, y) = (label.area.x + label.area.width / 2, label.area.bottom());
-    let broker = figure
-        .parts
-        .iter()
-        .find_map(|card| match (&card.subject, card.area) {
-            (Subject::Broker(index), area)
-                if (area.x..area.right()).contains(&x) && (area.y..area.bottom()).contains(&y) =>
-            {
-                Some(&*session.primary().scene().brokers[*index].id)
-            }
-            _ => None,
-        });
-    Some(format!(
-        "{} at {}",
-        Drawing::of(label).texts[0],
-        broker.unwrap_or("the file")
-    ))
+    let broker = figure.parts.iter().find_map(|card| match (&card.subject, card.area) {
+        (Subject::Broker(index), area)
+            if (area.x..area.right()).contains(&x) && (area.y..area.bottom()).contains(&y) =>
+        {
+            Some(&*session.primary().scene().brokers[*index].id)
+        }
+        _ => None,
+    });
+    Some(format!("{} at {}", Drawing::of(label).texts[0], broker.unwrap_or("the file")))
 }
 
 /// Each figure that differs from the one before, from the start of an edit until it rests.
@@ -103,15 +83,9 @@ fn an_edit_names_each_phase_at_its_card_and_none_at_rest() {
 
 #[test]
 fn the_name_covers_no_text_and_the_cards_keep_their_order() {
-    let edits = [
-        kill("kaas-0"),
-        kill("kaas-2"),
-        Edit::AddBroker(None),
-        Edit::RollingRestart,
-    ];
-    for (edit, locale) in edits
-        .into_iter()
-        .zip([Locale::English, Locale::Chinese].into_iter().cycle())
+    let edits = [kill("kaas-0"), kill("kaas-2"), Edit::AddBroker(None), Edit::RollingRestart];
+    for (edit, locale) in
+        edits.into_iter().zip([Locale::English, Locale::Chinese].into_iter().cycle())
     {
         for room in [DESKTOP, (900, 620), PHONE] {
             for (session, figure) in played(begin(&example(), edit.clone()), room, locale) {
@@ -144,17 +118,8 @@ fn the_exchanges_of_a_phase_have_their_words_only_on_request() {
 
 #[test]
 fn a_load_that_moves_nothing_says_so() {
-    let edits = [
-        kill("kaas-1"),
-        Edit::Start("kaas-1".into()),
-        Edit::AddBroker(None),
-    ];
+    let edits = [kill("kaas-1"), Edit::Start("kaas-1".into()), Edit::AddBroker(None)];
     let last = after(&example(), edits).story().lines.pop().unwrap();
     assert_eq!(last.title.text(), "Brokers load v4: none moved");
-    assert!(
-        last.caption
-            .unwrap()
-            .text()
-            .ends_with("Every group keeps its coordinator.")
-    );
+    assert!(last.caption.unwrap().text().ends_with("Every group keeps its coordinator."));
 }

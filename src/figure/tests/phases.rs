@@ -14,11 +14,8 @@ use crate::phrases::{Phrase, Reader, number};
 use crate::support::*;
 
 const HASH: Phrase = "{text}hash{text} mod {n} = {n}";
-const DEPARTURES: [Phrase; 3] = [
-    "{n} swept from {text}",
-    "{n} moved to {text}",
-    "{n} stale groups in {text}",
-];
+const DEPARTURES: [Phrase; 3] =
+    ["{n} swept from {text}", "{n} moved to {text}", "{n} stale groups in {text}"];
 const MOVED: Phrase = "{text}: {n} moved";
 const NONE_MOVED: Phrase = "{text}: none moved";
 
@@ -31,12 +28,7 @@ enum RouteRule {
 
 fn at_phase(session: &Session, kind: PhaseKind) -> Session {
     let mut session = session.clone();
-    session.seek_phase(
-        kinds(&session)
-            .iter()
-            .position(|other| *other == kind)
-            .unwrap(),
-    );
+    session.seek_phase(kinds(&session).iter().position(|other| *other == kind).unwrap());
     session
 }
 
@@ -60,39 +52,27 @@ fn a_scale_out_writes_before_it_moves_and_names_the_divisor() {
             "2 stale groups in memory",
         ],
     );
-    assert_eq!(
-        ["route-hash", "route-pin"].map(|class| count(&loaded, class)),
-        [1, 0]
-    );
+    assert_eq!(["route-hash", "route-pin"].map(|class| count(&loaded, class)), [1, 0]);
     let swept = draw(&at_phase(&session, PhaseKind::Sweep), "analytics");
     assert_says(&swept, &["2 swept from memory"]);
-    let pinned = after(
-        &example(),
-        [pin("email", Some("kaas-1")), Edit::AddBroker(None)],
-    );
+    let pinned = after(&example(), [pin("email", Some("kaas-1")), Edit::AddBroker(None)]);
     assert_says(&draw(&pinned, "email"), &["stayed, held by a pin"]);
 }
 
 /// The broker above whose card the arrow with this class ends.
 fn target(figure: &Figure, drawing: &Drawing, session: &Session, class: &str) -> Option<Arc<str>> {
     let arrow = drawing.of_class(class).next()?;
-    Some(
-        broker_at(figure, session.primary().scene(), arrow)?
-            .id
-            .clone(),
-    )
+    Some(broker_at(figure, session.primary().scene(), arrow)?.id.clone())
 }
 
 /// FNV-1a in kaas, and the absolute value of Java's `hashCode` in Apache Kafka. The ids are ASCII.
 fn hash_of(session: &Session, id: &str) -> u32 {
     match session.primary().flavor() {
-        scenario::Flavor::Kaas => id.bytes().fold(0x811c_9dc5, |hash, byte| {
-            (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193)
-        }),
+        scenario::Flavor::Kaas => id
+            .bytes()
+            .fold(0x811c_9dc5, |hash, byte| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193)),
         scenario::Flavor::Kafka => (id.bytes())
-            .fold(0_i32, |hash, byte| {
-                hash.wrapping_mul(31).wrapping_add(byte.into())
-            })
+            .fold(0_i32, |hash, byte| hash.wrapping_mul(31).wrapping_add(byte.into()))
             .unsigned_abs(),
     }
 }
@@ -135,11 +115,7 @@ fn check_route(
     let arrows = ["route-pin", "route-fallback", "route-hash"]
         .map(|class| target(&figure, &drawing, session, class));
     tally.count(RouteRule::ArrowEndsAtTheCoordinator);
-    assert_eq!(
-        arrows.iter().flatten().next(),
-        group.coordinator.as_ref(),
-        "{place}"
-    );
+    assert_eq!(arrows.iter().flatten().next(), group.coordinator.as_ref(), "{place}");
     let [None, fallback, Some(hashed)] = arrows else {
         return;
     };
@@ -149,10 +125,7 @@ fn check_route(
     assert_eq!(Vec::from_iter(slots), [slot as usize], "{place}");
     let hashed = scene.broker(&hashed).unwrap();
     tally.count(RouteRule::HashArrowEndsAtTheSlot);
-    assert!(
-        hashed.slot == Some(slot) || hashed.offsets_partitions.contains(&slot),
-        "{place}"
-    );
+    assert!(hashed.slot == Some(slot) || hashed.offsets_partitions.contains(&slot), "{place}");
     let is_named = drawing.texts.iter().any(|text| text == "fallback");
     assert_eq!(is_named, fallback.is_some(), "{place}");
     if tally.count_if(RouteRule::FallbackArrowEndsAtTheIndex, fallback.is_some()) {
@@ -183,22 +156,13 @@ fn the_headline_the_strip_and_the_figure_count_the_same_moves() {
                     .scene()
                     .group(&group.id)
                     .is_some_and(|old| old.coordinator != group.coordinator)
-                    && group
-                        .coordinator
-                        .as_ref()
-                        .is_some_and(|id| scene.broker(id).is_some())
+                    && group.coordinator.as_ref().is_some_and(|id| scene.broker(id).is_some())
             };
-            assert_eq!(
-                scene.groups.iter().filter(differs).count(),
-                outcome.moved,
-                "{name}"
-            );
+            assert_eq!(scene.groups.iter().filter(differs).count(), outcome.moved, "{name}");
         }
         let drawing = Drawing::of(&draw(&session, "search"));
         let notes = &drawing.texts;
-        let departures = DEPARTURES
-            .iter()
-            .flat_map(|phrase| reader.all(phrase, notes));
+        let departures = DEPARTURES.iter().flat_map(|phrase| reader.all(phrase, notes));
         let departures = departures.map(|[count, _]| number(count)).sum();
         let both = (drawing.count("moved"), departures);
         // A manual sweep drops the copies of groups that an earlier action has moved.
@@ -209,9 +173,7 @@ fn the_headline_the_strip_and_the_figure_count_the_same_moves() {
                 let is_counted = |group: &&SceneGroup| {
                     group.moved_from.as_ref().is_some_and(|from| {
                         group.stale_on.contains(from)
-                            || scene
-                                .broker(from)
-                                .is_none_or(|broker| broker.groups.is_empty())
+                            || scene.broker(from).is_none_or(|broker| broker.groups.is_empty())
                     })
                 };
                 let swept = scene.brokers.iter().map(|broker| broker.swept.len());

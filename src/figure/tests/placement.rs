@@ -15,20 +15,11 @@ use crate::lettering::{collisions, lines};
 
 use crate::support::*;
 
-const FRAME: Frame = Frame {
-    width: 1240,
-    height: 290,
-    locale: Locale::English,
-};
+const FRAME: Frame = Frame { width: 1240, height: 290, locale: Locale::English };
 
 fn cluster(brokers: u32, groups: usize, kind: NewGroups) -> Session {
-    let groups = (0..groups)
-        .map(|number| format!("group-{number}").into())
-        .collect();
-    after(
-        &Session::with_brokers(brokers).unwrap(),
-        [Edit::AddGroups { groups, kind }],
-    )
+    let groups = (0..groups).map(|number| format!("group-{number}").into()).collect();
+    after(&Session::with_brokers(brokers).unwrap(), [Edit::AddGroups { groups, kind }])
 }
 
 fn peaks(chart: &Figure) -> Vec<usize> {
@@ -37,9 +28,7 @@ fn peaks(chart: &Figure) -> Vec<usize> {
 
 fn planned(session: &Session, change: plan::Change) -> (plan::Plan, Figure) {
     let start = PlanStart::of_simulation(session.primary().simulation()).unwrap();
-    let plan = plan::plan(&start, &[change], &PlanOptions::default())
-        .unwrap()
-        .plan;
+    let plan = plan::plan(&start, &[change], &PlanOptions::default()).unwrap().plan;
     let figure = orrery_figure::plan::draw_from(FRAME, &plan, &start.draining());
     assert_eq!(collisions(&Drawing::of(&figure)), [""; 0]);
     (plan, figure)
@@ -58,11 +47,7 @@ fn a_rolling_restart_is_one_edit_with_the_moves_and_peaks_of_its_plan() {
     let costs = |session: &Session| session.headline(None).unwrap().answer.costs;
     let cost = |session: &Session, metric| {
         let costs = costs(session);
-        let row = costs
-            .rows
-            .iter()
-            .chain(&costs.hidden_rows)
-            .find(|row| row.metric == metric);
+        let row = costs.rows.iter().chain(&costs.hidden_rows).find(|row| row.metric == metric);
         row.unwrap().values[0].number.unwrap()
     };
     assert_eq!(session.ended_restart().unwrap().len(), 2 * 7);
@@ -82,36 +67,19 @@ fn a_rolling_restart_is_one_edit_with_the_moves_and_peaks_of_its_plan() {
     }
     let kafka = after(&shown(&session, Systems::Kafka), []);
     assert_eq!(
-        (
-            kafka.ended_restart().unwrap().len(),
-            cost(&kafka, Metric::LongestOutage)
-        ),
+        (kafka.ended_restart().unwrap().len(), cost(&kafka, Metric::LongestOutage)),
         (2 * 7, 0)
     );
 
     let in_kafka = drawn(&shown(&session, Systems::Kafka), FRAME);
     assert!(
-        in_kafka
-            .description
-            .contains(&format!("In total: {} moves.", cost(&kafka, Metric::Moves)))
+        in_kafka.description.contains(&format!("In total: {} moves.", cost(&kafka, Metric::Moves)))
     );
-    assert_says(
-        &in_kafka,
-        &["No partition loses its consumer.", "move; members stay"],
-    );
+    assert_says(&in_kafka, &["No partition loses its consumer.", "move; members stay"]);
     // The preferred leaders return minutes after the last restart.
-    assert_eq!(
-        ["break", "pause"].map(|class| count(&in_kafka, class)),
-        [1, 0]
-    );
+    assert_eq!(["break", "pause"].map(|class| count(&in_kafka, class)), [1, 0]);
 
-    let chart = drawn(
-        &session,
-        Frame {
-            width: 366,
-            ..FRAME
-        },
-    );
+    let chart = drawn(&session, Frame { width: 366, ..FRAME });
     assert_says(&chart, &["kaas-0"]);
     let total = format!(
         "In total: {} moves, and a group cannot commit for up to {} s.",
@@ -149,37 +117,12 @@ fn a_plan_draws_a_draining_broker_as_down_only_once_it_stops() {
     let running = cluster(3, 9, NewGroups::Inactive);
     let draining = after(&running, [Edit::Drain("kaas-2".into())]);
     for (before, change, label, expected) in [
-        (
-            &running,
-            plan::Change::Drain {
-                drain: "kaas-2".into(),
-            },
-            "kaas-2 drains",
-            [1, 0],
-        ),
-        (
-            &draining,
-            plan::Change::Add {
-                add: "kaas-3".into(),
-            },
-            "kaas-3 is added",
-            [1, 0],
-        ),
-        (
-            &draining,
-            plan::Change::Down {
-                down: "kaas-2".into(),
-            },
-            "kaas-2 stops",
-            [1, 1],
-        ),
+        (&running, plan::Change::Drain { drain: "kaas-2".into() }, "kaas-2 drains", [1, 0]),
+        (&draining, plan::Change::Add { add: "kaas-3".into() }, "kaas-3 is added", [1, 0]),
+        (&draining, plan::Change::Down { down: "kaas-2".into() }, "kaas-2 stops", [1, 1]),
     ] {
         let (_, figure) = planned(before, change);
-        assert_eq!(
-            ["draining", "down"].map(|class| count(&figure, class)),
-            expected,
-            "{label}"
-        );
+        assert_eq!(["draining", "down"].map(|class| count(&figure, class)), expected, "{label}");
         assert_says(&figure, &[label]);
     }
 }
@@ -187,30 +130,16 @@ fn a_plan_draws_a_draining_broker_as_down_only_once_it_stops() {
 #[test]
 fn the_brokers_that_change_are_never_left_out() {
     let before = cluster(40, 400, NewGroups::Inactive);
-    let (_, figure) = planned(
-        &before,
-        plan::Change::Down {
-            down: "kaas-37".into(),
-        },
-    );
+    let (_, figure) = planned(&before, plan::Change::Down { down: "kaas-37".into() });
     assert_says(&figure, &["kaas-0", "kaas-37", "kaas-39"]);
-    let chart = drawn(
-        &after(&before, [kill("kaas-37")]),
-        Frame {
-            height: 114,
-            ..FRAME
-        },
-    );
+    let chart = drawn(&after(&before, [kill("kaas-37")]), Frame { height: 114, ..FRAME });
     assert_says(&chart, &["kaas-37", "37 others"]);
 }
 
 #[test]
 fn a_kill_is_labelled_with_its_cost_and_nothing_is_said_before_it() {
     let first = Drawing::of(&drawn(&example(), FRAME)).texts;
-    assert_eq!(
-        first,
-        ["Groups on each broker", "kaas-0", "kaas-1", "kaas-2"]
-    );
+    assert_eq!(first, ["Groups on each broker", "kaas-0", "kaas-1", "kaas-2"]);
     let chart = drawn(&after(&example(), [kill("kaas-1")]), FRAME);
     assert_says(&chart, &["cannot commit: 2 s", "no consumer: 3 s"]);
 }
@@ -236,34 +165,19 @@ fn the_axis_spans_the_run_and_the_playhead_passes_behind_labels() {
 #[test]
 fn bands_have_a_legend_and_each_system_names_its_brokers() {
     let session = shown(&cluster(3, 200, NewGroups::Consumers(1)), Systems::Both);
-    let chart = drawn(
-        &after(&session, [kill("kaas-1")]),
-        Frame {
-            height: 620,
-            ..FRAME
-        },
-    );
+    let chart = drawn(&after(&session, [kill("kaas-1")]), Frame { height: 620, ..FRAME });
     assert_says(&chart, &["no consumer", "cannot commit"]);
     assert_says(&chart.parts[0], &["kaas-1"]);
     assert_says(&chart.parts[1], &["broker-1"]);
-    assert_eq!(
-        ["pause-time", "outage-time"].map(|class| count(&chart, class)),
-        [0, 0]
-    );
+    assert_eq!(["pause-time", "outage-time"].map(|class| count(&chart, class)), [0, 0]);
 }
 
 #[test]
 fn a_move_without_simulated_consumers_is_not_called_harmless() {
     let session = after(&cluster(3, 9, NewGroups::Inactive), [kill("kaas-1")]);
     let texts = Drawing::of(&drawn(&session, FRAME)).texts.join("|");
-    assert!(
-        texts.contains("move, effect on consumers unknown"),
-        "{texts}"
-    );
-    assert!(
-        !texts.contains("consuming") && !texts.contains("pause"),
-        "{texts}"
-    );
+    assert!(texts.contains("move, effect on consumers unknown"), "{texts}");
+    assert!(!texts.contains("consuming") && !texts.contains("pause"), "{texts}");
 }
 
 #[test]
@@ -277,11 +191,7 @@ fn a_plan_names_every_step_in_order_at_any_width() {
         let (plan, _) = planned(&cluster(brokers, 9, NewGroups::Inactive), restart);
         for width in [366, 744, 1240] {
             for locale in [Locale::English, Locale::Chinese] {
-                let frame = Frame {
-                    width,
-                    locale,
-                    ..FRAME
-                };
+                let frame = Frame { width, locale, ..FRAME };
                 let drawing = Drawing::of(&orrery_figure::plan::draw(frame, &plan));
                 assert_eq!(collisions(&drawing), [""; 0], "{brokers} {width}");
                 let lines = drawing.elements.iter().flat_map(lines);

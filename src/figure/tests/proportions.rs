@@ -13,11 +13,7 @@ const ROOMS: [(i32, i32); 3] = [(890, 640), (1005, 820), (1350, 1000)];
 
 fn rooms() -> impl Iterator<Item = Frame> {
     let locale = Locale::English;
-    ROOMS.into_iter().map(move |(width, height)| Frame {
-        width,
-        height,
-        locale,
-    })
+    ROOMS.into_iter().map(move |(width, height)| Frame { width, height, locale })
 }
 
 #[test]
@@ -43,23 +39,14 @@ fn a_record_is_a_square() {
     let session = example();
     let ownership = Ownership::of(session.primary().playback(), "billing");
     for frame in rooms() {
-        let options = RecordOptions {
-            frame,
-            now: session.now(),
-            title: None,
-            parts: Some(&[]),
-        };
+        let options = RecordOptions { frame, now: session.now(), title: None, parts: Some(&[]) };
         let figure = records::draw(&ownership, options);
         let drawing = Drawing::of(&figure.parts[0]);
         let cells = Vec::from_iter(drawing.elements.iter().filter(|one| one.tag == "rect"));
         assert!(cells.len() > 5);
         for cell in cells {
-            let side = |name| {
-                cell.attributes
-                    .iter()
-                    .find(|(own, _)| *own == name)
-                    .map(|(_, value)| value)
-            };
+            let side =
+                |name| cell.attributes.iter().find(|(own, _)| *own == name).map(|(_, value)| value);
             assert_eq!(side("width"), side("height"), "{frame:?}");
         }
     }

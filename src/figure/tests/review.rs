@@ -25,13 +25,8 @@ fn cluster(brokers: usize, rules: serde_json::Value) -> Session {
 }
 
 fn drawings(picture: &Picture) -> impl Iterator<Item = Drawing> {
-    let frames = [Locale::English, Locale::Chinese].map(|locale| {
-        [374, 760, 1_100].map(|width| Frame {
-            width,
-            height: 0,
-            locale,
-        })
-    });
+    let frames = [Locale::English, Locale::Chinese]
+        .map(|locale| [374, 760, 1_100].map(|width| Frame { width, height: 0, locale }));
     frames.into_iter().flatten().map(|frame| {
         let drawing = Drawing::of(&review::draw(frame, picture));
         assert_eq!(collisions(&drawing), [""; 0], "{frame:?}");
@@ -64,15 +59,9 @@ fn the_table_has_all_its_cells_at_every_width() {
 fn few_brokers_have_a_label_each_and_many_only_the_highest_and_the_lowest() {
     for (brokers, labels) in [(3, 24), (12, 16)] {
         let session = cluster(brokers, json!({"failoverPin": "fallback"}));
-        let shares = Shares::of(&session, Population::Generated)
-            .unwrap()
-            .unwrap();
+        let shares = Shares::of(&session, Population::Generated).unwrap().unwrap();
         for drawing in drawings(&Picture::Shares(shares)) {
-            assert_eq!(
-                drawing.of_class("share").map(text).count(),
-                labels,
-                "{brokers}"
-            );
+            assert_eq!(drawing.of_class("share").map(text).count(), labels, "{brokers}");
         }
     }
 }
@@ -121,9 +110,7 @@ fn the_bar_of_the_busiest_broker_has_the_percentage_of_the_table_of_costs() {
             bars.max_by_key(|bar| bar.groups).unwrap().label.text()
         });
         let busiest = Vec::from_iter(busiest);
-        let mut rows = rows
-            .iter()
-            .filter(|row| row.label.text().contains("usiest"));
+        let mut rows = rows.iter().filter(|row| row.label.text().contains("usiest"));
         let values = &rows.next().unwrap().values;
         assert_eq!(busiest, values.each_ref().map(|value| value.text.text()));
     }
@@ -136,36 +123,20 @@ fn the_slides_of_a_review_have_its_verdict_its_table_and_the_selected_figure() {
     while review.advance().unwrap() {}
     let comparison = review.comparison();
     let selected = &comparison.table.columns[1].outcomes[1];
-    for (shares, first) in [
-        (None, ">0 of 3<"),
-        (Some(Population::Generated), " has returned<"),
-    ] {
+    for (shares, first) in [(None, ">0 of 3<"), (Some(Population::Generated), " has returned<")] {
         let mut session = session.clone();
         session.set_walkthrough(review_slides(&comparison, selected, shares));
         let slides = show_all(&session).unwrap();
         let (verdict, last) = (&slides[0], slides.last().unwrap());
-        assert!(
-            verdict
-                .title(Locale::English)
-                .starts_with("Your design keeps the stored offsets")
-        );
+        assert!(verdict.title(Locale::English).starts_with("Your design keeps the stored offsets"));
         assert!(verdict.text(Locale::English).contains("one more read"));
         assert!(verdict.svg(Locale::English).contains(first));
-        assert!(
-            slides[slides.len() - 2]
-                .svg(Locale::English)
-                .contains(">0 of 3<")
-        );
+        assert!(slides[slides.len() - 2].svg(Locale::English).contains(">0 of 3<"));
         assert!(
             last.title(Locale::English)
                 .starts_with("Read if memory is empty: stored offsets are rewound")
         );
-        assert_eq!(
-            last.svg(Locale::English)
-                .matches("rewound from 40 to 10<")
-                .count(),
-            2
-        );
+        assert_eq!(last.svg(Locale::English).matches("rewound from 40 to 10<").count(), 2);
         assert!(slides.iter().all(|slide| slide.unfilled().is_empty()));
     }
 }

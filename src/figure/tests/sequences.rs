@@ -61,16 +61,10 @@ pub fn unrecovered() -> Vec<(String, Session)> {
         file["consumerGroups"] =
             serde_json::json!([{"groupId": "billing", "broker": "kaas-9", "epoch": 1}]);
     });
-    let alone = after(
-        &start,
-        [consumer("billing-1", Command::Stop { leaves: None })],
-    );
+    let alone = after(&start, [consumer("billing-1", Command::Stop { leaves: None })]);
     vec![
         ("a pin to no broker".into(), begin(&start, pin)),
-        (
-            "no consumer left".into(),
-            begin(&alone, consumer("billing-2", Command::Crash)),
-        ),
+        ("no consumer left".into(), begin(&alone, consumer("billing-2", Command::Crash))),
     ]
 }
 
@@ -78,17 +72,9 @@ pub fn unrecovered() -> Vec<(String, Session)> {
 fn volume() -> Session {
     let source = after(&example(), [pin("search", Some("kaas-0")), kill("kaas-1")]);
     let cluster = source.primary().simulation().system().kaas().unwrap();
-    let file = |path: Arc<str>| {
-        (
-            path.to_string(),
-            cluster.file_text(&path).unwrap().to_string(),
-        )
-    };
+    let file = |path: Arc<str>| (path.to_string(), cluster.file_text(&path).unwrap().to_string());
     let files = cluster.file_paths().into_iter().map(file).collect();
-    Session::of_volume(files, Default::default())
-        .unwrap()
-        .finish()
-        .unwrap()
+    Session::of_volume(files, Default::default()).unwrap().finish().unwrap()
 }
 
 /// The session at each phase of its action, and at the action's end.
@@ -103,12 +89,8 @@ pub fn frames(session: &Session) -> impl Iterator<Item = (String, Session)> {
 
 fn edits(random: &mut Random, session: &Session) -> Vec<Edit> {
     let scene = session.primary().scene();
-    let broker = scene.brokers[random.below(scene.brokers.len() as u64) as usize]
-        .id
-        .clone();
-    let group = scene.groups[random.below(scene.groups.len() as u64) as usize]
-        .id
-        .clone();
+    let broker = scene.brokers[random.below(scene.brokers.len() as u64) as usize].id.clone();
+    let group = scene.groups[random.below(scene.groups.len() as u64) as usize].id.clone();
     let numbered = |count: u64| Vec::from_iter((0..count).map(|n| format!("job-{n}").into()));
     vec![match random.below(24) {
         0..=2 => Edit::Kill(broker),
@@ -119,10 +101,7 @@ fn edits(random: &mut Random, session: &Session) -> Vec<Edit> {
         7 => return vec![Edit::AddBroker(None); 2],
         8 => Edit::RemoveBroker(broker),
         9 => Edit::Scale(2 + random.below(9) as u32),
-        10 => Edit::Pin {
-            groups: vec![group],
-            broker: Some(broker),
-        },
+        10 => Edit::Pin { groups: vec![group], broker: Some(broker) },
         11 => rewritten(session, |file| {
             let rows = file["brokers"].as_array_mut().unwrap();
             let index = random.below(rows.len() as u64) as usize;
@@ -143,12 +122,7 @@ fn edits(random: &mut Random, session: &Session) -> Vec<Edit> {
         15 => add_consumers("billing", 1),
         16 => consumer("billing-1", Command::Crash),
         17 => {
-            let steps = [
-                Edit::Drain(broker),
-                Edit::Recompute,
-                Edit::Read(None),
-                Edit::Sweep,
-            ];
+            let steps = [Edit::Drain(broker), Edit::Recompute, Edit::Read(None), Edit::Sweep];
             return [Edit::SetManual(true)].into_iter().chain(steps).collect();
         }
         18 => Edit::RemoveGroups(vec![group]),

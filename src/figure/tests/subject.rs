@@ -17,11 +17,7 @@ use crate::support::*;
 use crate::truth::Truth;
 
 const fn frame(width: i32, height: i32, locale: Locale) -> Frame {
-    Frame {
-        width,
-        height,
-        locale,
-    }
+    Frame { width, height, locale }
 }
 
 #[test]
@@ -35,10 +31,7 @@ fn the_legend_explains_the_dots_of_groups_that_have_no_room_for_a_name() {
     let figure = cluster::draw(&ClusterState::of_run(run), options);
     let mut parts = figure.parts.iter();
     let legend = parts.find(|part| part.subject == Subject::Legend).unwrap();
-    assert_eq!(
-        Drawing::of(legend).texts,
-        ["pinned in assignment.json", "moved"]
-    );
+    assert_eq!(Drawing::of(legend).texts, ["pinned in assignment.json", "moved"]);
 }
 
 /// The texts of the cards that contain one of `words`, while the filter shows only the group `only`.
@@ -59,11 +52,7 @@ fn the_counts_of_a_card_include_the_groups_that_the_filter_hides() {
     let killed = after(&example(), [kill("kaas-1")]);
     assert_eq!(
         filtered_texts(&killed, "search", &["hidden", "moved to"]),
-        [
-            "3 hidden by the filter",
-            "4 moved to kaas-2",
-            "6 hidden by the filter"
-        ]
+        ["3 hidden by the filter", "4 moved to kaas-2", "6 hidden by the filter"]
     );
     let mut sweeping = after(&example(), [Edit::AddBroker(None)]);
     let mut phases = sweeping.phases().iter();
@@ -102,30 +91,16 @@ fn a_bar_names_one_move_once() {
 const WIDE: Frame = frame(16_000, 0, Locale::English);
 
 fn chart(session: &Session, frame: Frame, followed: &str) -> placement::Chart {
-    placement::over_time(
-        frame,
-        &[Track::new(None, session, session.primary())],
-        Some(followed),
-    )
+    placement::over_time(frame, &[Track::new(None, session, session.primary())], Some(followed))
 }
 
 /// The example in either system, with further groups whose timers are out of step, and one action.
 fn generated(seed: u64) -> Session {
     let mut random = Random::new(seed);
     let is_kafka = seed % 3 == 2;
-    let mut session = shown(
-        &old_example(),
-        if is_kafka {
-            Systems::Kafka
-        } else {
-            Systems::Kaas
-        },
-    );
+    let mut session = shown(&old_example(), if is_kafka { Systems::Kafka } else { Systems::Kaas });
     for batch in 0..random.below(4) {
-        let groups = add_groups(
-            &format!("a{batch} b{batch} c{batch}"),
-            NewGroups::Consumers(1),
-        );
+        let groups = add_groups(&format!("a{batch} b{batch} c{batch}"), NewGroups::Consumers(1));
         session = after(&session, [Edit::Wait(1 + random.below(2_000)), groups]);
     }
     let broker: Arc<str> = format!("kaas-{}", random.below(3)).into();
@@ -149,28 +124,17 @@ fn the_story_the_route_and_the_bars_agree_on_a_generated_action() {
         let headline = session.headline_following(None, Some(followed)).unwrap();
         let bars = chart(&session, WIDE, followed);
         let texts = Drawing::of(&bars.figure).texts;
-        let place = format!(
-            "SEED={seed} {}: {texts:?}",
-            headline.answer.conclusion.text()
-        );
+        let place = format!("SEED={seed} {}: {texts:?}", headline.answer.conclusion.text());
 
         let costs = &headline.answer.costs;
         let total = |metric| {
-            let row = costs
-                .rows
-                .iter()
-                .chain(&costs.hidden_rows)
-                .find(|row| row.metric == metric);
+            let row = costs.rows.iter().chain(&costs.hidden_rows).find(|row| row.metric == metric);
             row.map_or(0, |row| row.values.last().unwrap().number.unwrap())
         };
         let (outage, pause) = (total(Metric::LongestOutage), total(Metric::LongestPause));
         assert_eq!(outage, Truth::of(run).longest_outage(run), "{place}");
         for (name, ms) in [("cannot commit", outage), ("no consumer", pause)] {
-            assert_eq!(
-                texts.iter().any(|text| text.starts_with(name)),
-                ms > 0,
-                "{place}"
-            );
+            assert_eq!(texts.iter().any(|text| text.starts_with(name)), ms > 0, "{place}");
             assert!(
                 ms == 0 || texts.contains(&format!("{name}: {}", told_time(ms).text())),
                 "{place}"
@@ -182,28 +146,15 @@ fn the_story_the_route_and_the_bars_agree_on_a_generated_action() {
         let longest = told_time(outage.max(pause));
         let is_told = main.iter().any(|cost| cost.amount == longest)
             || brief.conclusion.text().contains(&longest.text());
-        assert!(
-            main.len() <= 2 && (is_told || outage + pause == 0),
-            "{place}"
-        );
+        assert!(main.len() <= 2 && (is_told || outage + pause == 0), "{place}");
 
         let action_x = bars.scale.x(session.stretch().start);
-        assert!(
-            bars.scale.x(0) < action_x && action_x < WIDE.width / 2,
-            "{place}"
-        );
+        assert!(bars.scale.x(0) < action_x && action_x < WIDE.width / 2, "{place}");
 
-        let options = ClusterOptions {
-            group: Some(followed),
-            ..ClusterOptions::new(WIDE, run.scene())
-        };
+        let options =
+            ClusterOptions { group: Some(followed), ..ClusterOptions::new(WIDE, run.scene()) };
         let figure = cluster::draw(&state.marking_risk(Some(&headline.exposed)), options);
-        let routed = Drawing::of(&figure)
-            .of_class("route-group")
-            .next()
-            .unwrap()
-            .text
-            .clone();
+        let routed = Drawing::of(&figure).of_class("route-group").next().unwrap().text.clone();
         assert!(
             main.iter()
                 .flat_map(|cost| &cost.own)
@@ -212,10 +163,7 @@ fn the_story_the_route_and_the_bars_agree_on_a_generated_action() {
         );
         assert!(texts.iter().any(|text| text.contains(&routed)), "{place}");
 
-        let cards = figure
-            .parts
-            .iter()
-            .filter(|part| matches!(part.subject, Subject::Broker(_)));
+        let cards = figure.parts.iter().filter(|part| matches!(part.subject, Subject::Broker(_)));
         let rows = cards.clone().flat_map(|card| &card.parts);
         let marked = rows.filter_map(|row| match row.subject {
             Subject::Group(index) if Drawing::of(row).count("at-risk") > 0 => {
@@ -224,10 +172,7 @@ fn the_story_the_route_and_the_bars_agree_on_a_generated_action() {
             _ => None,
         });
         assert_eq!(BTreeSet::from_iter(marked), *headline.exposed, "{place}");
-        let legend = figure
-            .parts
-            .iter()
-            .find(|part| part.subject == Subject::Legend);
+        let legend = figure.parts.iter().find(|part| part.subject == Subject::Legend);
         assert_eq!(
             legend.map_or(0, |legend| Drawing::of(legend).count("at-risk")),
             usize::from(!headline.exposed.is_empty()),
@@ -250,10 +195,7 @@ fn the_story_the_route_and_the_bars_agree_on_a_generated_action() {
         ] {
             let drawing = Drawing::of(&chart(&session, room, followed).figure);
             assert_eq!(collisions(&drawing), [""; 0], "{place} {room:?}");
-            assert!(
-                room.height == 0 || drawing.area.height == room.height,
-                "{place} {room:?}"
-            );
+            assert!(room.height == 0 || drawing.area.height == room.height, "{place} {room:?}");
         }
     });
 }
@@ -262,32 +204,18 @@ fn the_story_the_route_and_the_bars_agree_on_a_generated_action() {
 fn several_actions_keep_the_placement_chart_which_marks_a_time_without_a_broker() {
     let session = after(
         &example(),
-        [
-            kill("kaas-0"),
-            kill("kaas-1"),
-            kill("kaas-2"),
-            Edit::Start("kaas-1".into()),
-        ],
+        [kill("kaas-0"), kill("kaas-1"), kill("kaas-2"), Edit::Start("kaas-1".into())],
     );
     let drawing = Drawing::of(&chart(&session, WIDE, "billing").figure);
-    assert_eq!(
-        (drawing.count("bar-name"), drawing.count("no-broker")),
-        (0, 1)
-    );
+    assert_eq!((drawing.count("bar-name"), drawing.count("no-broker")), (0, 1));
 }
 
 /// The longest pause that the answer states for each system.
 fn stated_pauses(session: &Session) -> Vec<u64> {
     let costs = session.headline(None).unwrap().answer.costs;
-    let row = costs
-        .rows
-        .iter()
-        .chain(&costs.hidden_rows)
-        .find(|row| row.metric == Metric::LongestPause);
-    row.into_iter()
-        .flat_map(|row| &row.values)
-        .map(|value| value.number.unwrap())
-        .collect()
+    let row =
+        costs.rows.iter().chain(&costs.hidden_rows).find(|row| row.metric == Metric::LongestPause);
+    row.into_iter().flat_map(|row| &row.values).map(|value| value.number.unwrap()).collect()
 }
 
 #[test]
@@ -296,10 +224,7 @@ fn the_chart_of_each_system_has_the_pause_that_the_story_states_after_generated_
         let mut random = Random::new(seed);
         // Kafka takes longer than kaas to start a group of two, so the first action interrupts that start.
         let mut session = shown(
-            &after(
-                &example(),
-                [add_groups("a b c d e f", NewGroups::Consumers(2))],
-            ),
+            &after(&example(), [add_groups("a b c d e f", NewGroups::Consumers(2))]),
             Systems::Both,
         );
         let first = random.below(3);
@@ -349,13 +274,7 @@ fn the_chart_of_each_system_has_the_pause_that_the_story_states_after_generated_
 fn the_bars_mark_the_groups_at_risk_and_go_when_the_story_moves_on() {
     let drawn = |session: &Session| Drawing::of(&chart(session, WIDE, "billing").figure);
     let killed = after(&old_example(), [kill("kaas-1")]);
-    assert_eq!(
-        (
-            drawn(&killed).count("bar-name"),
-            drawn(&killed).count("bar-risk")
-        ),
-        (2, 1)
-    );
+    assert_eq!((drawn(&killed).count("bar-name"), drawn(&killed).count("bar-risk")), (2, 1));
     assert_eq!(drawn(&shown(&killed, Systems::Kafka)).count("bar-risk"), 0);
     let later = after(&killed, [add_groups("a", NewGroups::Consumers(1))]);
     assert_eq!(drawn(&later).count("bar-name"), 0);
@@ -375,9 +294,7 @@ fn a_dot_is_marked_like_a_named_row() {
     let dots = parts.filter(|part| matches!(part.subject, Subject::Cells(_)));
     let corners_in = |part| -> usize {
         let drawing = Drawing::of(part);
-        let attributes = drawing
-            .of_class("at-risk")
-            .flat_map(|path| &path.attributes);
+        let attributes = drawing.of_class("at-risk").flat_map(|path| &path.attributes);
         let outlines = attributes.filter(|(name, _)| *name == "d");
         outlines.map(|(_, data)| data.matches('M').count()).sum()
     };
@@ -389,16 +306,9 @@ fn the_chart_of_a_plan_leaves_out_an_earlier_restart_and_marks_only_the_moves_of
     let before = after(&shown(&example(), Systems::Both), [Edit::RollingRestart]);
     let planned = after(&before, [Edit::RollingRestart]);
     for (run, marks) in planned.runs().iter().zip([6, 0]) {
-        let figure = placement::history(
-            WIDE,
-            &[Track::of_planned(None, &before, &planned, run)],
-            None,
-        );
-        assert!(
-            figure.description.contains(" 20 moves"),
-            "{}",
-            figure.description
-        );
+        let figure =
+            placement::history(WIDE, &[Track::of_planned(None, &before, &planned, run)], None);
+        assert!(figure.description.contains(" 20 moves"), "{}", figure.description);
         assert_eq!(Drawing::of(&figure).count("risk"), marks);
     }
 }

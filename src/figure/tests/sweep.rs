@@ -9,11 +9,7 @@ use crate::support::*;
 
 fn at_sweep(session: &Session) -> Session {
     let (mut session, mut phases) = (session.clone(), session.phases().iter());
-    session.seek_phase(
-        phases
-            .rposition(|phase| phase.kind == PhaseKind::Sweep)
-            .unwrap(),
-    );
+    session.seek_phase(phases.rposition(|phase| phase.kind == PhaseKind::Sweep).unwrap());
     session
 }
 
@@ -21,11 +17,7 @@ fn at_sweep(session: &Session) -> Session {
 fn rows(figure: &Figure, broker: usize, class: &str) -> Vec<String> {
     let mut cards = figure.parts.iter();
     let card = cards.find(|part| part.subject == Subject::Broker(broker));
-    let marked = card
-        .unwrap()
-        .parts
-        .iter()
-        .filter(|row| count(row, class) > 0);
+    let marked = card.unwrap().parts.iter().filter(|row| count(row, class) > 0);
     marked.map(|row| Drawing::of(row).texts.remove(0)).collect()
 }
 
@@ -33,13 +25,7 @@ fn rows(figure: &Figure, broker: usize, class: &str) -> Vec<String> {
 fn a_sweep_keeps_or_drops_each_group_in_memory_and_leaves_a_count() {
     let returned = [kill("kaas-1"), Edit::Start("kaas-1".into())];
     let cases = [
-        (
-            vec![pin("billing", Some("kaas-0"))],
-            1,
-            "checkout fraud-check search",
-            "billing",
-            1,
-        ),
+        (vec![pin("billing", Some("kaas-0"))], 1, "checkout fraud-check search", "billing", 1),
         (
             vec![Edit::AddBroker(None)],
             1,
@@ -48,13 +34,7 @@ fn a_sweep_keeps_or_drops_each_group_in_memory_and_leaves_a_count() {
             // The arrows of its five ways would cross.
             0,
         ),
-        (
-            returned.into(),
-            2,
-            "inventory orders shipping",
-            "billing checkout fraud-check search",
-            1,
-        ),
+        (returned.into(), 2, "inventory orders shipping", "billing checkout fraud-check search", 1),
     ];
     for (edits, broker, kept, dropped, trails) in cases {
         let session = after(&example(), edits);
@@ -74,18 +54,11 @@ fn a_sweep_keeps_or_drops_each_group_in_memory_and_leaves_a_count() {
 #[test]
 fn a_faulty_sweep_is_seen_to_leave_its_stale_groups() {
     for variant in ["none", "owned"] {
-        let edits = [
-            rule("sweep", variant),
-            kill("kaas-1"),
-            Edit::Start("kaas-1".into()),
-        ];
+        let edits = [rule("sweep", variant), kill("kaas-1"), Edit::Start("kaas-1".into())];
         let session = after(&example(), edits);
         let during = at_sweep(&session);
         let phase = &during.phases()[during.phase_index().unwrap()];
-        assert_eq!(
-            during.phase_title(phase).unwrap().text(),
-            "Stale groups stay"
-        );
+        assert_eq!(during.phase_title(phase).unwrap().text(), "Stale groups stay");
         assert_eq!(
             rows(&draw(&during, "billing"), 2, "sweep-missed"),
             ["billing", "checkout", "fraud-check", "search"]

@@ -95,22 +95,16 @@ impl Truth {
         let (mut since, mut longest) = (BTreeMap::new(), 0);
         let times = run.playback().frames().iter().map(|frame| frame.at);
         for (state, at) in self.0.iter().zip([0].into_iter().chain(times)) {
-            longest = since
-                .values()
-                .fold(longest, |longest, start| longest.max(at - start));
+            longest = since.values().fold(longest, |longest, start| longest.max(at - start));
             let groups = state.coordinators.iter();
             since = groups
                 .filter(|(_, coordinator)| {
-                    coordinator
-                        .as_ref()
-                        .is_none_or(|id| !state.running.contains(id))
+                    coordinator.as_ref().is_none_or(|id| !state.running.contains(id))
                 })
                 .map(|(group, _)| (group, since.get(group).copied().unwrap_or(at)))
                 .collect();
         }
-        since.values().fold(longest, |longest, start| {
-            longest.max(run.playback().end() - start)
-        })
+        since.values().fold(longest, |longest, start| longest.max(run.playback().end() - start))
     }
 
     /// Each frame's index, the state after it, and the number of groups that it gives another broker than their last.
@@ -144,21 +138,13 @@ impl State {
         Self {
             version: in_force.map(|view| view.assignment().assignment_version),
             running: cluster.live_brokers(),
-            coordinators: groups
-                .iter()
-                .map(|group| (group.clone(), coordinator(group)))
-                .collect(),
+            coordinators: groups.iter().map(|group| (group.clone(), coordinator(group))).collect(),
         }
     }
 
     /// The number of groups without a running coordinator.
     pub fn unserved(&self) -> usize {
-        self.coordinators.len()
-            - self
-                .running
-                .iter()
-                .map(|id| self.count_on(id))
-                .sum::<usize>()
+        self.coordinators.len() - self.running.iter().map(|id| self.count_on(id)).sum::<usize>()
     }
 
     pub fn count_on(&self, broker: &str) -> usize {

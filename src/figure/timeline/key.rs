@@ -17,18 +17,12 @@ pub(crate) struct Entry {
 
 impl Entry {
     pub fn note(text: String) -> Self {
-        Self {
-            symbol: None,
-            text: Text::new(text).dim(),
-        }
+        Self { symbol: None, text: Text::new(text).dim() }
     }
 
     /// `symbol` gets the centre of a shape that is 16 pixels wide.
     pub fn new(text: Text, symbol: impl Fn(Point) -> Shape + 'static) -> Self {
-        Self {
-            symbol: Some(Box::new(symbol)),
-            text: text.dim(),
-        }
+        Self { symbol: Some(Box::new(symbol)), text: text.dim() }
     }
 
     pub fn swatch(text: Text, paint: impl Fn(Shape) -> Shape + 'static) -> Self {
@@ -45,10 +39,7 @@ pub(crate) fn draw<'e>(entries: impl IntoIterator<Item = &'e Entry>, room: Area)
     let (mut x, mut y) = (room.x, room.y);
     for entry in entries {
         let indent = SYMBOL_WIDTH * i32::from(entry.symbol.is_some());
-        let text = entry
-            .text
-            .clone()
-            .wrap(room.width - indent, ENTRY_LINES_MAX);
+        let text = entry.text.clone().wrap(room.width - indent, ENTRY_LINES_MAX);
         if x + indent + text.width() > room.right() {
             (x, y) = (room.x, key.area.bottom());
         }

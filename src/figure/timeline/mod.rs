@@ -21,22 +21,8 @@ const BREAK_WIDTH: i32 = 12;
 /// An idle period that is shorter than this never becomes a break.
 const IDLE_MS_MIN: Millis = 20_000;
 /// The distances between ticks, in seconds.
-const STEPS: [u64; 14] = [
-    1,
-    2,
-    5,
-    10,
-    15,
-    20,
-    30,
-    60,
-    120,
-    300,
-    600,
-    1800,
-    3600,
-    LONGEST_STEP_SECONDS,
-];
+const STEPS: [u64; 14] =
+    [1, 2, 5, 10, 15, 20, 30, 60, 120, 300, 600, 1800, 3600, LONGEST_STEP_SECONDS];
 const TICK_DISTANCE_MIN: i32 = 64;
 const WIDTH_PER_BREAK: i32 = 110;
 const TICK_LENGTH: i32 = 4;
@@ -129,10 +115,7 @@ impl TimeScale {
         let (mut x, mut ms) = (self.left, at.saturating_sub(self.time.start));
         for gap in &self.breaks {
             let within = at.saturating_sub(gap.start).min(length(gap));
-            (x, ms) = (
-                x + scaled(within, length(gap), self.break_width()),
-                ms - within,
-            );
+            (x, ms) = (x + scaled(within, length(gap), self.break_width()), ms - within);
         }
         x + self.width_of(ms)
     }
@@ -149,11 +132,7 @@ impl TimeScale {
         if x == self.x(session.now()) {
             return session.position();
         }
-        if let Some(at) = self
-            .marks
-            .iter()
-            .find(|at| (self.x(**at) - x).abs() <= MARK_RADIUS)
-        {
+        if let Some(at) = self.marks.iter().find(|at| (self.x(**at) - x).abs() <= MARK_RADIUS) {
             let mut phases =
                 (0..session.actions().len()).flat_map(|index| session.phases_of(index));
             let first = phases.find(|phase| (phase.at, phase.kind) == (*at, PhaseKind::State));
@@ -185,13 +164,7 @@ impl TimeScale {
     /// Draws the breaks over a finished plot.
     pub(crate) fn draw_breaks(&self, plot: Area, figure: &mut Figure) {
         for gap in self.gaps(plot) {
-            let edges = format!(
-                "M{} {}v{3}M{} {1}v{3}",
-                gap.x,
-                gap.y,
-                gap.right(),
-                gap.height
-            );
+            let edges = format!("M{} {}v{3}M{} {1}v{3}", gap.x, gap.y, gap.right(), gap.height);
             if !self.compresses {
                 figure.add(Shape::rect(gap, 0).fill(Colour::SURFACE).class("break"));
             }
@@ -205,12 +178,7 @@ impl TimeScale {
         let after = (stretch.end < self.time.end).then(|| (self.x(stretch.end), plot.right()));
         for (left, right) in before.into_iter().chain(after) {
             let shape = Shape::rect(Area::new(left, plot.y, right - left, plot.height), 0);
-            figure.add(
-                shape
-                    .fill(Colour::SURFACE)
-                    .opacity(FADE_OPACITY)
-                    .class("uncounted"),
-            );
+            figure.add(shape.fill(Colour::SURFACE).opacity(FADE_OPACITY).class("uncounted"));
         }
     }
 
@@ -230,9 +198,7 @@ impl TimeScale {
         // One tick shows no scale, so the labels of breaks then give up their words.
         let (ticks, axis) = draw(false);
         let is_crowded = ticks < 2 && !self.breaks.is_empty();
-        figure
-            .shapes
-            .extend(if is_crowded { draw(true).1 } else { axis }.shapes);
+        figure.shapes.extend(if is_crowded { draw(true).1 } else { axis }.shapes);
     }
 
     /// Labels the breaks and these instants. An instant is left out if one before it in the list has its room.
@@ -276,10 +242,7 @@ impl TimeScale {
             (self.x(gap.start) + self.break_width() / 2, text.dim())
         });
         let mut free = 0;
-        let mut needed: i32 = labels
-            .clone()
-            .map(|(_, text)| text.width() + LABEL_GAP)
-            .sum();
+        let mut needed: i32 = labels.clone().map(|(_, text)| text.width() + LABEL_GAP).sum();
         for (x, text) in labels {
             let left = (x - text.width() / 2).min(frame.width - needed).max(free);
             free = left + text.width() + LABEL_GAP;
@@ -303,31 +266,15 @@ impl TimeScale {
         let least =
             ms.div_ceil(u64::from((width / TICK_DISTANCE_MIN).max(1).unsigned_abs()) * 1_000);
         // A longer step could leave a single tick, which shows no scale.
-        let steps = || {
-            STEPS
-                .into_iter()
-                .filter(|step| *step == 1 || step * 2_000 <= ms)
-        };
+        let steps = || STEPS.into_iter().filter(|step| *step == 1 || step * 2_000 <= ms);
         let step = steps().find(|step| *step >= least);
-        let step = step.or_else(|| {
-            steps()
-                .next_back()
-                .filter(|_| least <= LONGEST_STEP_SECONDS)
-        });
+        let step = step.or_else(|| steps().next_back().filter(|_| least <= LONGEST_STEP_SECONDS));
         let step = step.unwrap_or(least.next_multiple_of(DAY_SECONDS));
         let draw = |seconds: u64| {
             let (step, mut taken, mut ticks) = (seconds * 1_000, taken.clone(), Figure::default());
-            let starts = [self.time.start]
-                .into_iter()
-                .chain(self.breaks.iter().map(|gap| gap.end));
-            let ends = self
-                .breaks
-                .iter()
-                .map(|gap| gap.start)
-                .chain([self.time.end]);
-            for index in starts
-                .zip(ends)
-                .flat_map(|(start, end)| start.div_ceil(step)..=end / step)
+            let starts = [self.time.start].into_iter().chain(self.breaks.iter().map(|gap| gap.end));
+            let ends = self.breaks.iter().map(|gap| gap.start).chain([self.time.end]);
+            for index in starts.zip(ends).flat_map(|(start, end)| start.div_ceil(step)..=end / step)
             {
                 let at = index * step;
                 draw_tick(
@@ -361,9 +308,7 @@ impl TimeScale {
         figure: &mut Figure,
     ) {
         let x = self.x(now);
-        let crossed = labels
-            .iter()
-            .filter(|label| (label.x - 2..label.right() + 2).contains(&x));
+        let crossed = labels.iter().filter(|label| (label.x - 2..label.right() + 2).contains(&x));
         let end = Area::new(x, plot.bottom() + 2 + PLAYHEAD_GAP, 0, 0);
         let (mut data, mut y) = (String::new(), plot.y - 2);
         for label in crossed.chain([&end]) {
@@ -387,18 +332,11 @@ fn draw_tick(
     figure: &mut Figure,
 ) {
     let (left, right) = (x - text.width() / 2, x + text.width() / 2);
-    if right < frame.width
-        && taken
-            .iter()
-            .all(|label| right <= label.start || label.end <= left)
-    {
+    if right < frame.width && taken.iter().all(|label| right <= label.start || label.end <= left) {
         taken.push(left - LABEL_GAP..right + LABEL_GAP);
         figure.add(Line::straight((x, top), (x, top + TICK_LENGTH)).shape());
         figure.add(
-            text.colour(Colour::FAINT)
-                .centred()
-                .at(x, top + AXIS_HEIGHT / 2 + 2)
-                .class("tick"),
+            text.colour(Colour::FAINT).centred().at(x, top + AXIS_HEIGHT / 2 + 2).class("tick"),
         );
     }
 }

@@ -65,12 +65,8 @@ pub(super) fn numbered(mut step: Step, others: &[Step]) -> Step {
     while others.iter().any(|other| is_same(other, &step)) {
         count += 1;
         step.title = Text::translated(|locale| {
-            let title = String::from_iter(
-                first
-                    .get(locale)
-                    .chars()
-                    .take(TEXT_MAX - TITLE_SUFFIX_CHARS),
-            );
+            let title =
+                String::from_iter(first.get(locale).chars().take(TEXT_MAX - TITLE_SUFFIX_CHARS));
             let again = Message::new(keys::SLIDE_AGAIN).with("title", title);
             again.with("count", u64_of(count)).text_in(locale)
         });

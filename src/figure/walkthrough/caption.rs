@@ -160,21 +160,18 @@ fn of_consumers(run: &ShownRun, name: &str, group: &str, argument: Option<&str>)
         let all = consumers.iter().filter(|consumer| is(consumer.activity));
         Vec::from_iter(all.map(|consumer| consumer.id.clone()))
     };
-    let one = consumers
-        .iter()
-        .find(|consumer| argument.is_none_or(|id| *consumer.id == *id))?;
+    let one = consumers.iter().find(|consumer| argument.is_none_or(|id| *consumer.id == *id))?;
     let topics = run.run().simulation().cluster().partition_counts();
     let subscription = one.settings.topics.as_ref();
-    let subscribed = topics
-        .iter()
-        .filter(|(topic, _)| subscription.is_none_or(|names| names.contains(topic)));
+    let subscribed =
+        topics.iter().filter(|(topic, _)| subscription.is_none_or(|names| names.contains(topic)));
     Some(match name {
         "consumer" => Value::Name(shown(&one.id)),
         "consumers" => Value::Count(u64_of(with(&|activity| activity < Activity::Fenced).len())),
         "idle" => Value::Names(with(&|activity| activity == Activity::Idle)),
-        "stalled" => Value::Names(with(&|activity| {
-            matches!(activity, Activity::Stalled | Activity::Frozen)
-        })),
+        "stalled" => {
+            Value::Names(with(&|activity| matches!(activity, Activity::Stalled | Activity::Frozen)))
+        }
         "stopped" => Value::Names(with(&|activity| activity >= Activity::Fenced)),
         "owned" => Value::Count(u64_of(one.partitions.values().map(Vec::len).sum())),
         "topic" => Value::Names(subscribed.map(|(topic, _)| topic.clone()).collect()),
@@ -218,8 +215,7 @@ fn of_history(step: &ShownStep, run: &ShownRun, name: &str) -> Option<Value> {
     let seconds = |counts| Value::Count(duration::seconds(history.total_ms(counts)));
     Some(match name {
         "lag" => Value::Count(
-            rows.map(|row| history.backlog(row, workload, run.session.now()).lag)
-                .sum(),
+            rows.map(|row| history.backlog(row, workload, run.session.now()).lag).sum(),
         ),
         "unconsumedSeconds" => seconds(|what| what == Consumption::Unconsumed),
         "stalledSeconds" => seconds(|what| matches!(what, Consumption::Stalled(_))),
@@ -230,9 +226,7 @@ fn of_history(step: &ShownStep, run: &ShownRun, name: &str) -> Option<Value> {
                 .filter(|interval| interval.consumption == Consumption::Unconsumed);
             Value::Seconds(gaps.map(|gap| gap.end - gap.start).max().unwrap_or(0))
         }
-        "revoked" => Value::Count(u64_of(
-            rows.flat_map(|row| history.revocations(row)).count(),
-        )),
+        "revoked" => Value::Count(u64_of(rows.flat_map(|row| history.revocations(row)).count())),
         "repeated" => Value::Count(history.lag(workload).repeated),
         "skipped" => Value::Count(history.lag(workload).skipped),
         "end" => Value::Count(first()?.end),

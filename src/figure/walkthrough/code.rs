@@ -75,9 +75,7 @@ impl CodeKind {
 pub fn code_blocks(step: &Step) -> Vec<CodeBlock<'_>> {
     let mut blocks = Vec::<CodeBlock<'_>>::new();
     for line in &step.code {
-        let previous = blocks
-            .last()
-            .and_then(|block| Some((block.kind, block.lines.last()?)));
+        let previous = blocks.last().and_then(|block| Some((block.kind, block.lines.last()?)));
         let kind = match previous {
             _ if line.starts_with(PROMPT) => CodeKind::Command,
             Some((kind, _)) if line.trim().is_empty() => kind,
@@ -87,10 +85,7 @@ pub fn code_blocks(step: &Step) -> Vec<CodeBlock<'_>> {
         };
         match blocks.last_mut() {
             Some(block) if block.kind == kind => block.lines.push(line),
-            _ => blocks.push(CodeBlock {
-                kind,
-                lines: vec![line],
-            }),
+            _ => blocks.push(CodeBlock { kind, lines: vec![line] }),
         }
     }
     blocks

@@ -22,18 +22,12 @@ impl ShownStep {
     /// How the first run differs from the second by the step's time.
     pub(super) fn contrast(&self) -> Option<&Contrast> {
         let pair @ [own, other] = self.pair()?;
-        let titles = match (
-            self.compares_actions(),
-            own.timed_design() == other.timed_design(),
-        ) {
+        let titles = match (self.compares_actions(), own.timed_design() == other.timed_design()) {
             (true, _) => [self.total_of(None), self.total_of(None)],
             (false, false) => pair.map(|session| session.timed_design().title()),
             (false, true) => return None,
         };
-        Some(
-            self.contrast
-                .get_or_init(|| own.contrast_with(other, titles)),
-        )
+        Some(self.contrast.get_or_init(|| own.contrast_with(other, titles)))
     }
 
     /// What kaas does under the first rule in which the runs differ.
@@ -52,10 +46,7 @@ impl ShownStep {
 
     /// The caption of an action under two sets of rules. It also selects the figure that shows their difference.
     pub(super) fn contrast_rules(&mut self, action: Message) -> Option<Caption> {
-        let contrast = self
-            .contrast()
-            .filter(|_| !self.compares_actions())?
-            .clone();
+        let contrast = self.contrast().filter(|_| !self.compares_actions())?.clone();
         let ([_, baseline], answer) = (self.pair()?, contrast.answer.clone());
         // The baseline's caption is true of both runs only if they place every group alike.
         if !contrast.has_difference() && self.example().is_none() {
@@ -70,19 +61,13 @@ impl ShownStep {
         };
         self.step.parts = contrast.is_within_brokers.then(Vec::new);
         let title = Message::new(keys::SLIDE_AFTER).with("action", vec![action]);
-        Some((
-            title.with("title", vec![answer.conclusion]),
-            Vec::from_iter(example),
-        ))
+        Some((title.with("title", vec![answer.conclusion]), Vec::from_iter(example)))
     }
 
     /// A group whose coordinator or copies differ, and how. One that the second run leaves in place is preferred.
     pub(super) fn example(&self) -> Option<(String, Message)> {
         let [own, other] = self.pair()?.map(|session| session.primary().scene());
-        let pairs = own
-            .groups
-            .iter()
-            .filter_map(|group| Some((group, other.group(&group.id)?)));
+        let pairs = own.groups.iter().filter_map(|group| Some((group, other.group(&group.id)?)));
         let (group, twin) = pairs
             .filter(|(group, twin)| {
                 group.coordinator != twin.coordinator || group.stale_on != twin.stale_on
@@ -93,12 +78,7 @@ impl ShownStep {
         } else {
             (keys::SLIDE_EXAMPLE_MOVED, twin.coordinator.as_ref()?)
         };
-        let text = Message::new(key)
-            .with("group", shown(&group.id))
-            .with("other", shown(other));
-        Some((
-            group.id.to_string(),
-            text.with("broker", shown(group.coordinator.as_ref()?)),
-        ))
+        let text = Message::new(key).with("group", shown(&group.id)).with("other", shown(other));
+        Some((group.id.to_string(), text.with("broker", shown(group.coordinator.as_ref()?))))
     }
 }

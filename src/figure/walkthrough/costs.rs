@@ -66,9 +66,7 @@ pub fn set_figure(step: &mut Step, figure: Option<FigureKind>) {
     if figure.is_none() && !are_in(step) {
         add_to(step, false);
     } else if figure.is_some_and(|figure| !is_chart(figure)) {
-        rewrite(step, |text| {
-            text.replace(PLACEHOLDER, "").replace(GROUP_PLACEHOLDER, "")
-        });
+        rewrite(step, |text| text.replace(PLACEHOLDER, "").replace(GROUP_PLACEHOLDER, ""));
     }
 }
 
@@ -83,20 +81,14 @@ pub fn split_costs(text: &str) -> (&str, String) {
 }
 
 pub(super) fn add_to(step: &mut Step, is_of_group: bool) {
-    let placeholder = if is_of_group {
-        GROUP_PLACEHOLDER
-    } else {
-        PLACEHOLDER
-    };
+    let placeholder = if is_of_group { GROUP_PLACEHOLDER } else { PLACEHOLDER };
     append(step, placeholder);
 }
 
 /// Puts a placeholder at the end of a step's text.
 pub(super) fn append(step: &mut Step, placeholder: &str) {
     let room = TEXT_MAX - placeholder.len() - 1;
-    rewrite(step, |text| {
-        super::slides::shortened(text, room) + " " + placeholder
-    });
+    rewrite(step, |text| super::slides::shortened(text, room) + " " + placeholder);
 }
 
 fn rewrite(step: &mut Step, change: impl Fn(&str) -> String) {
@@ -116,9 +108,7 @@ impl ShownStep {
     fn table(&self) -> &(Message, Table) {
         self.costs.get_or_init(|| {
             let runs = Vec::from_iter(
-                self.runs
-                    .iter()
-                    .map(|run| run.session.total_costs(self.costs_group())),
+                self.runs.iter().map(|run| run.session.total_costs(self.costs_group())),
             );
             let longest = runs.iter().max_by_key(|rows| rows.len());
             let mut metrics = Vec::from_iter(longest.into_iter().flatten().map(|row| row.0));
@@ -142,10 +132,7 @@ impl ShownStep {
             if runs.len() > 1 {
                 some.sort_by_key(|(_, values)| is_equal(values));
                 for (_, values) in some.iter_mut().filter(|(_, values)| is_equal(values)) {
-                    values
-                        .iter_mut()
-                        .flatten()
-                        .for_each(|value| value.1 = Tone::Ok);
+                    values.iter_mut().flatten().for_each(|value| value.1 = Tone::Ok);
                 }
             }
             if self.contrast().is_some_and(|own| own.is_about_offsets) {
@@ -157,14 +144,10 @@ impl ShownStep {
                     (keys::SLIDE_AT_RISK.into(), exposed, Tone::Warning),
                 ];
                 some.splice(..0, rows.into_iter().filter_map(count_row));
-            } else if let Some(contrast) = self
-                .contrast()
-                .filter(|contrast| contrast.is_within_brokers)
+            } else if let Some(contrast) =
+                self.contrast().filter(|contrast| contrast.is_within_brokers)
             {
-                let copies = self
-                    .runs
-                    .iter()
-                    .map(|run| u64_of(run.run().scene().stale_copies));
+                let copies = self.runs.iter().map(|run| u64_of(run.run().scene().stale_copies));
                 let (label, values) = match contrast.summaries.clone() {
                     Some(summaries) => (keys::SLIDE_DIFFERENCE, summaries.into()),
                     None => (
@@ -174,14 +157,7 @@ impl ShownStep {
                 };
                 let values = values.into_iter().zip(&self.runs).map(|(value, run)| {
                     let is_real = run.session.design().is_kaas();
-                    Some((
-                        value,
-                        if is_real {
-                            Tone::Neutral
-                        } else {
-                            Tone::Warning
-                        },
-                    ))
+                    Some((value, if is_real { Tone::Neutral } else { Tone::Warning }))
                 });
                 some.insert(0, (label.into(), values.collect()));
             }
@@ -197,9 +173,7 @@ impl ShownStep {
     }
 
     fn costs_group(&self) -> Option<&str> {
-        self.group
-            .as_deref()
-            .filter(|_| has(&self.step, GROUP_PLACEHOLDER))
+        self.group.as_deref().filter(|_| has(&self.step, GROUP_PLACEHOLDER))
     }
 
     /// Says whether the costs cover one group or all.
@@ -220,11 +194,8 @@ impl ShownStep {
         // Narrow headings need more lines than a row has.
         let extra = if is_narrow { PITCH_MIN } else { 0 };
         let pitch = ((frame.height - extra - 2 * MARGIN) / rows).max(least);
-        let size = if is_narrow {
-            TEXT_SIZE
-        } else {
-            (pitch / 4).clamp(LABEL_SIZE_MIN, LABEL_SIZE_MAX)
-        };
+        let size =
+            if is_narrow { TEXT_SIZE } else { (pitch / 4).clamp(LABEL_SIZE_MIN, LABEL_SIZE_MAX) };
         let column = (frame.width - 2 * padding) * if runs > 1 { 3 } else { 2 } / 5 / runs;
         let right = |run: i32| frame.width - padding - (runs - 1 - run) * column;
         let area = Area::new(0, 0, frame.width, extra + rows * pitch + 2 * MARGIN);
@@ -271,9 +242,7 @@ impl ShownStep {
                     Tone::Neutral => Colour::INK,
                     Tone::Ok => Colour::FAINT,
                 });
-                let large = text
-                    .clone()
-                    .size((pitch * 2 / 5).clamp(size, VALUE_SIZE_MAX));
+                let large = text.clone().size((pitch * 2 / 5).clamp(size, VALUE_SIZE_MAX));
                 let fits = large.width() <= column - LABEL_GAP;
                 let text = if fits { large } else { text.size(size) };
                 line.add(cell(text, column, right(run), row));

@@ -115,11 +115,7 @@ impl ShownStep {
     pub fn fitted(&self, room: Frame, indexes: &[usize]) -> Fitted {
         let at = |zoom: i32| {
             let (width, height) = (room.width * 100 / zoom, room.height * 100 / zoom);
-            let frame = Frame {
-                width,
-                height,
-                ..room
-            };
+            let frame = Frame { width, height, ..room };
             let drawn = self.draw(frame, indexes);
             Fitted { zoom, frame, drawn }
         };
@@ -127,9 +123,7 @@ impl ShownStep {
             return whole;
         }
         let (width, height) = self.design_size();
-        let mut best = at((room.width * 100 / width)
-            .min(room.height * 100 / height)
-            .max(100));
+        let mut best = at((room.width * 100 / width).min(room.height * 100 / height).max(100));
         while room.height > 0 && best.drawn.size.1 > best.frame.height && best.zoom > ZOOM_MIN {
             best = at(best.zoom - ZOOM_STEP);
         }
@@ -139,31 +133,15 @@ impl ShownStep {
     /// One cluster with cards as tall as their groups need, at the greatest magnification at which it fits.
     /// `None` for other figures, and if it does not fit the room or leaves a third of it empty.
     fn scaled_cluster(&self, room: Frame, indexes: &[usize]) -> Option<Fitted> {
-        let run = self
-            .only_run()
-            .filter(|_| self.step.figure == FigureKind::Cluster)?;
+        let run = self.only_run().filter(|_| self.step.figure == FigureKind::Cluster)?;
         let brokers = run.run().scene().brokers.len();
-        let zooms = (100..=room.width * 100 / CLUSTER_WIDTH_MIN)
-            .rev()
-            .step_by(CLUSTER_ZOOM_STEP);
-        let frames = zooms.map(|zoom| {
-            (
-                zoom,
-                Frame {
-                    width: room.width * 100 / zoom,
-                    height: 0,
-                    ..room
-                },
-            )
-        });
+        let zooms = (100..=room.width * 100 / CLUSTER_WIDTH_MIN).rev().step_by(CLUSTER_ZOOM_STEP);
+        let frames =
+            zooms.map(|zoom| (zoom, Frame { width: room.width * 100 / zoom, height: 0, ..room }));
         let full = frames.filter(|(_, frame)| cluster::fits_full(*frame, brokers));
-        full.map(|(zoom, frame)| Fitted {
-            zoom,
-            frame,
-            drawn: self.draw(frame, indexes),
-        })
-        .find(|fitted| fitted.drawn.size.1 * fitted.zoom <= room.height * 100)
-        .filter(|fitted| 3 * fitted.drawn.size.1 * fitted.zoom >= 2 * room.height * 100)
+        full.map(|(zoom, frame)| Fitted { zoom, frame, drawn: self.draw(frame, indexes) })
+            .find(|fitted| fitted.drawn.size.1 * fitted.zoom <= room.height * 100)
+            .filter(|fitted| 3 * fitted.drawn.size.1 * fitted.zoom >= 2 * room.height * 100)
     }
 
     /// Draws the runs with these indexes, one above the other.
@@ -224,9 +202,7 @@ impl ShownStep {
             FigureKind::Group => Vec::from_iter(all.flat_map(|(title, run)| {
                 let heading = title.map(|title| Figure::heading(&title, frame.width));
                 let used = heading.as_ref().map_or(0, |heading| heading.area.height);
-                heading
-                    .into_iter()
-                    .chain([self.group_figure(part(run_frame, used, 1), run)])
+                heading.into_iter().chain([self.group_figure(part(run_frame, used, 1), run)])
             })),
             FigureKind::Offsets => {
                 Vec::from_iter(all.map(|(title, run)| {
@@ -252,12 +228,7 @@ impl ShownStep {
                         (title, _) => title.unwrap_or_else(|| frame.say(chart::title_of(group))),
                     };
                     let untitled = || Track::new(String::new(), self.ownership(run), workload);
-                    let mut track = run
-                        .history
-                        .track
-                        .get_or_init(untitled)
-                        .clone()
-                        .titled(title);
+                    let mut track = run.history.track.get_or_init(untitled).clone().titled(title);
                     // The costs count the records, or say that they are unknown.
                     if self.has_costs() {
                         track = track.without_record_counts();
@@ -274,9 +245,7 @@ impl ShownStep {
     /// The actions of a run: the step's own, and then the others, the latest first.
     fn marks(&self, run: &ShownRun) -> Vec<(Millis, Message)> {
         let session = &run.session;
-        let actions = session
-            .presented_actions()
-            .filter_map(|index| session.actions().get(index));
+        let actions = session.presented_actions().filter_map(|index| session.actions().get(index));
         let mut marks =
             Vec::from_iter(actions.map(|action| (action.at, session.label(&action.kind))));
         marks.reverse();
@@ -303,9 +272,7 @@ impl ShownStep {
                 ..ClusterOptions::new(frame, run.run().scene())
             };
             let at_risk = self.marks_risk().then(|| run.at_risk());
-            let state = ClusterState::of_run(run.run())
-                .showing(parts)
-                .marking_risk(at_risk);
+            let state = ClusterState::of_run(run.run()).showing(parts).marking_risk(at_risk);
             let scenes = self.runs.iter().map(|other| &**other.run().scene());
             cluster::draw(&state.compared_with(scenes), options)
         };
@@ -323,16 +290,11 @@ impl ShownStep {
 
     fn group_figure(&self, frame: Frame, run: &ShownRun) -> Figure {
         let primary = run.run();
-        let state = GroupState::new(
-            primary.simulation().clone(),
-            primary.events(),
-            self.group_id(),
-        );
+        let state =
+            GroupState::new(primary.simulation().clone(), primary.events(), self.group_id());
         let all = self.runs.iter().map(ShownRun::run);
         let state = all.fold(state, GroupState::beside);
-        let state = state
-            .in_phase_of(primary)
-            .showing(self.step.parts.as_deref());
+        let state = state.in_phase_of(primary).showing(self.step.parts.as_deref());
         let ownership = self.ownership(run);
         let options = GroupOptions {
             frame,
@@ -347,11 +309,7 @@ impl ShownStep {
 
 /// Whether the step tells an action on the cluster, which a group's figure alone would not show.
 pub(super) fn needs_brokers(session: &Session, step: &Step) -> bool {
-    let last = session
-        .actions()
-        .iter()
-        .take(session.actions_started())
-        .next_back();
+    let last = session.actions().iter().take(session.actions_started()).next_back();
     let is_told = step.phase.is_some() || last.is_some_and(|last| Some(last.at) == step.from);
     is_told && step.actions.is_some() && session.step_of_action().figure != FigureKind::Group
 }

@@ -50,9 +50,7 @@ pub fn with_warnings(
     if scenario.walkthrough().is_empty() {
         return Err(keys::WALKTHROUGH_NONE.into());
     }
-    let session = Session::open(scenario, None)
-        .and_then(Job::finish)
-        .map_err(|error| error.0)?;
+    let session = Session::open(scenario, None).and_then(Job::finish).map_err(|error| error.0)?;
     let steps = show_all(&session)?;
     let warnings = (1_u32..).zip(&steps).flat_map(|(number, step)| {
         step.unfilled().into_iter().map(move |name| {
@@ -66,10 +64,7 @@ pub fn with_warnings(
         on_step(number, steps.len());
         files.add(step);
     }
-    Ok(Export {
-        warnings: warnings.collect(),
-        files: files.finish(),
-    })
+    Ok(Export { warnings: warnings.collect(), files: files.finish() })
 }
 
 /// Like [`with_warnings`], and checks the scenario's expectations. If one fails, the document starts by saying so.
@@ -82,10 +77,7 @@ pub fn checked(
     on_step: &dyn Fn(usize, usize),
 ) -> Result<(Export, RunReport), Message> {
     let mut export = with_warnings(scenario, locale, on_step)?;
-    let options = RunOptions {
-        drops_traffic: true,
-        on_time: None,
-    };
+    let options = RunOptions { drops_traffic: true, on_time: None };
     let (report, _) = orrery_scenario::run_with(scenario, None, options);
     let document = export.files.iter_mut().find(|(name, _)| name == DOCUMENT);
     if let Some((_, text)) = document
@@ -110,17 +102,9 @@ impl Files {
     pub fn new(title: &str, locale: Locale) -> Self {
         let start = [
             Block::title(readable(title), None),
-            Block::line(
-                Message::new(keys::WALKTHROUGH_SIMULATED).text_in(locale),
-                None,
-            ),
+            Block::line(Message::new(keys::WALKTHROUGH_SIMULATED).text_in(locale), None),
         ];
-        Self {
-            locale,
-            steps: 0,
-            document: markdown::text(start, 1),
-            figures: Vec::new(),
-        }
+        Self { locale, steps: 0, document: markdown::text(start, 1), figures: Vec::new() }
     }
 
     pub fn add(&mut self, step: &ShownStep) {
@@ -130,8 +114,7 @@ impl Files {
         let heading = Block::heading(format!("{number}. {}", step.title(locale)), None);
         self.document += &format!("\n{}", markdown::text([heading], 1));
         self.document += &step.markdown(name.as_deref(), locale);
-        self.figures
-            .extend(name.map(|name| (name, step.svg(locale))));
+        self.figures.extend(name.map(|name| (name, step.svg(locale))));
     }
 
     /// The name and text of the document, and then of each figure.
@@ -167,59 +150,31 @@ impl ShownStep {
             .into_iter()
             .chain(self.outdated_notice(locale))
             .map(|text| Block::line(text, None));
-        let image = figure.map(|path| Block::Image {
-            text: self.title(locale),
-            path: path.to_owned(),
+        let image =
+            figure.map(|path| Block::Image { text: self.title(locale), path: path.to_owned() });
+        let code = code_blocks(&self.step).into_iter().map(|block| Block::Code {
+            label: block.kind.label().text_in(locale),
+            lines: block.lines.iter().map(|line| unmarked(line).to_string()).collect(),
         });
-        let code = code_blocks(&self.step)
-            .into_iter()
-            .map(|block| Block::Code {
-                label: block.kind.label().text_in(locale),
-                lines: block
-                    .lines
-                    .iter()
-                    .map(|line| unmarked(line).to_string())
-                    .collect(),
-            });
-        let answer = self
-            .answer()
-            .into_iter()
-            .flat_map(|answer| answer.blocks(Layout::whole(locale), None));
-        let choices = self
-            .step
-            .answers
-            .iter()
-            .map(|choice| self.say(&choice.text, locale));
+        let answer =
+            self.answer().into_iter().flat_map(|answer| answer.blocks(Layout::whole(locale), None));
+        let choices = self.step.answers.iter().map(|choice| self.say(&choice.text, locale));
         let choices = (choices.len() > 0).then(|| Block::items(choices));
-        let text = markdown::text(
-            lines.chain(image).chain(code).chain(answer).chain(choices),
-            3,
-        );
-        if text.is_empty() {
-            text
-        } else {
-            format!("\n{text}")
-        }
+        let text = markdown::text(lines.chain(image).chain(code).chain(answer).chain(choices), 3);
+        if text.is_empty() { text } else { format!("\n{text}") }
     }
 
     /// The figures of all its runs.
     #[must_use]
     pub fn svg(&self, locale: Locale) -> String {
         let (width, height) = SIZE;
-        let frame = Frame {
-            width,
-            height,
-            locale,
-        };
+        let frame = Frame { width, height, locale };
         let drawn = self.draw(frame, &Vec::from_iter(0..self.run_count()));
         let mut sheet = Sheet::without_heading(&self.title(locale), width, Palette::Light);
         if let Some(warning) = self.warning(locale) {
             sheet.warning(&warning);
         }
-        let figures = drawn
-            .figures
-            .iter()
-            .map(|(corner, figure)| (*corner, figure));
+        let figures = drawn.figures.iter().map(|(corner, figure)| (*corner, figure));
         sheet.figures(&Vec::from_iter(figures));
         // A picture names its designs itself.
         let is_of_runs = self.picture.is_none() && self.answer.is_none();

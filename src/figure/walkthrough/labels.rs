@@ -16,18 +16,14 @@ impl ShownStep {
         let Some(run) = self.runs.get(index) else {
             return String::new();
         };
-        let other = index
-            .checked_sub(1)
-            .and_then(|index| self.step.compare.get(index));
+        let other = index.checked_sub(1).and_then(|index| self.step.compare.get(index));
         if let Some(label) = other.map_or(self.step.label.as_ref(), |other| other.label.as_ref()) {
             return caption::filled(self, label.get(locale), index, locale);
         }
         let differs = |has: fn(&Comparison) -> bool| self.step.compare.iter().any(has);
         let group = self.group.as_deref();
         let first = |variations: Vec<Variation>| {
-            variations
-                .first()
-                .map(|variation| variation.title().text_in(locale))
+            variations.first().map(|variation| variation.title().text_in(locale))
         };
         let settings = other
             .into_iter()
@@ -48,9 +44,7 @@ impl ShownStep {
         }
         parts.extend(settings);
         if parts.is_empty() {
-            Message::new(keys::WALKTHROUGH_RUN)
-                .with("number", u64_of(index + 1))
-                .text_in(locale)
+            Message::new(keys::WALKTHROUGH_RUN).with("number", u64_of(index + 1)).text_in(locale)
         } else {
             parts.join(", ")
         }

@@ -142,12 +142,7 @@ fn stamp(session: &Session, steps: &mut [Step], parent: Option<&str>, group: Opt
 /// Inserts the details of the slide with this index before it.
 pub fn open_slide(session: &Session, steps: &mut Vec<Step>, index: usize, mut details: Vec<Step>) {
     if let Some(made) = steps.get(index).and_then(|step| step.made.as_ref()) {
-        stamp(
-            session,
-            &mut details,
-            Some(&made.subject),
-            made.group.as_deref(),
-        );
+        stamp(session, &mut details, Some(&made.subject), made.group.as_deref());
     }
     add_slides(steps, index, details);
 }
@@ -164,8 +159,7 @@ pub fn drop_slide(steps: &mut Vec<Step>, index: usize) {
 /// Forgets which slides were dropped, and returns their subjects.
 pub fn take_dropped(steps: &mut [Step]) -> Vec<String> {
     let all = steps.iter_mut().filter_map(|step| step.made.as_mut());
-    all.flat_map(|made| std::mem::take(&mut made.dropped))
-        .collect()
+    all.flat_map(|made| std::mem::take(&mut made.dropped)).collect()
 }
 
 fn keep_dropped(steps: &mut [Step], mut dropped: Vec<String>) {

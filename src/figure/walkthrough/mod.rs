@@ -172,9 +172,7 @@ impl ShownStep {
             group,
             needs_brokers: draw::needs_brokers(&at_step, step),
             is_outdated: made::is_outdated(step, &at_step),
-            picture: Placeholder::of(step)
-                .and_then(|own| own.picture(session))
-                .map(Arc::new),
+            picture: Placeholder::of(step).and_then(|own| own.picture(session)).map(Arc::new),
             answer: Check::in_caption(step.text.get(Locale::English))
                 .and_then(|check| check.answer(run.playback(), at_step.now()))
                 .map(Arc::new),
@@ -211,17 +209,14 @@ impl ShownStep {
     #[must_use]
     pub fn paragraphs(&self, locale: Locale) -> Vec<String> {
         let written = caption::paragraphs(self.step.text.get(locale));
-        let filled = written
-            .iter()
-            .map(|text| caption::filled(self, text, 0, locale));
+        let filled = written.iter().map(|text| caption::filled(self, text, 0, locale));
         filled.filter(|text| !text.is_empty()).collect()
     }
 
     /// Says that the run has changed since the caption was computed or edited.
     #[must_use]
     pub fn outdated_notice(&self, locale: Locale) -> Option<String> {
-        self.is_outdated
-            .then(|| Message::new(keys::SLIDE_OUTDATED).text_in(locale))
+        self.is_outdated.then(|| Message::new(keys::SLIDE_OUTDATED).text_in(locale))
     }
 
     /// Fills the placeholders of any text.
@@ -235,17 +230,12 @@ impl ShownStep {
     pub fn unfilled(&self) -> BTreeSet<&str> {
         let step = &self.step;
         let answers = step.answers.iter().map(|answer| &answer.text);
-        let captions = [&step.title, &step.text]
-            .into_iter()
-            .chain(answers)
-            .map(|text| (text, 0));
+        let captions = [&step.title, &step.text].into_iter().chain(answers).map(|text| (text, 0));
         let summaries = (0..self.runs.len()).filter_map(|run| Some((step.summary.as_ref()?, run)));
         let texts = captions.chain(summaries).flat_map(|(text, run)| {
             [Locale::English, Locale::Chinese].map(|locale| (text.get(locale), run))
         });
-        texts
-            .flat_map(|(text, run)| caption::unfilled(self, text, run))
-            .collect()
+        texts.flat_map(|(text, run)| caption::unfilled(self, text, run)).collect()
     }
 
     /// The group whose route or figure is drawn.
@@ -283,10 +273,7 @@ impl ShownStep {
             return;
         }
         let start = match (self.step.from, previous) {
-            (Some(from), _) => &Step {
-                at: Some(from),
-                ..Step::default()
-            },
+            (Some(from), _) => &Step { at: Some(from), ..Step::default() },
             (None, Some(previous)) => previous,
             (None, None) => return,
         };
@@ -330,10 +317,7 @@ impl ShownStep {
     /// Shares its group's history with an earlier step that shows the same group in the same runs.
     #[must_use]
     pub fn sharing(mut self, earlier: &[Self]) -> Self {
-        if let Some(earlier) = earlier
-            .iter()
-            .rfind(|earlier| earlier.has_histories_of(&self))
-        {
+        if let Some(earlier) = earlier.iter().rfind(|earlier| earlier.has_histories_of(&self)) {
             for (run, same) in self.runs.iter_mut().zip(&earlier.runs) {
                 run.history = same.history.clone();
             }
@@ -359,11 +343,7 @@ impl ShownStep {
     fn baseline(&self, run: &ShownRun) -> Option<&Scene> {
         let is_real = |run: &ShownRun| run.session.design().is_kaas();
         let is_alike = |other: &&ShownRun| other.run().flavor() == run.run().flavor();
-        let real = self
-            .runs
-            .iter()
-            .filter(is_alike)
-            .find(|other| is_real(other))?;
+        let real = self.runs.iter().filter(is_alike).find(|other| is_real(other))?;
         (!is_real(run) && !self.compares_actions()).then(|| &**real.run().scene())
     }
 }

@@ -67,17 +67,12 @@ impl Placeholder {
     /// `None` if the session's cluster has no groups to share out.
     pub(super) fn picture(self, session: &Session) -> Option<Picture> {
         match self {
-            Self::Repairs => Some(Picture::Repairs(Arc::new(
-                Table::of(session.design()).ok()?,
-            ))),
+            Self::Repairs => Some(Picture::Repairs(Arc::new(Table::of(session.design()).ok()?))),
             Self::Situation(situation, other) => {
                 let own = session.design();
                 let design = match other {
                     None => own,
-                    Some(Other::Changed(rules)) => Rules {
-                        version: own.version,
-                        ..rules
-                    },
+                    Some(Other::Changed(rules)) => Rules { version: own.version, ..rules },
                     Some(Other::Release(version)) => Rules::of(version),
                 };
                 let column = Column::of(design).ok()?.beside(own.released());
@@ -115,30 +110,18 @@ pub fn review_slides(
     let mut slides = match shares {
         None => vec![slide(conclusion, &of_offsets, "repairs".to_owned())],
         Some(population) => vec![
-            slide(
-                conclusion,
-                &of_placement,
-                format!("shares {}", <&str>::from(population)),
-            ),
+            slide(conclusion, &of_placement, format!("shares {}", <&str>::from(population))),
             slide(&comparison.offsets_verdict, &[], "repairs".to_owned()),
         ],
     };
-    let is_chosen = comparison
-        .table
-        .columns
-        .get(comparison.table.chosen)
-        .map(|own| own.design)
+    let is_chosen = comparison.table.columns.get(comparison.table.chosen).map(|own| own.design)
         == Some(selected.design);
     // Every other column has at most one change.
     let change = match selected.design.version {
         other if other != comparison.version => (VERSION, other.as_str()),
         _ => (selected.design.changes().next()).unwrap_or(("offsetsLoad", "on-join")),
     };
-    let change = if is_chosen {
-        String::new()
-    } else {
-        format!(" {}={}", change.0, change.1)
-    };
+    let change = if is_chosen { String::new() } else { format!(" {}={}", change.0, change.1) };
     let key = match selected.is_dropped {
         true => keys::SLIDE_DROPPED,
         false => keys::SLIDE_SITUATION,

@@ -25,20 +25,14 @@ impl ShownStep {
         let actions = ends.clone().into_iter();
         let has_actions = |run: &ShownRun| run.session.presented_actions().next().is_some();
         let last = self.runs.iter().any(has_actions).then_some((ends, ranking));
-        let last = last
-            .into_iter()
-            .map(|(ends, ranking)| self.total(&ends, ranking));
+        let last = last.into_iter().map(|(ends, ranking)| self.total(&ends, ranking));
         let actions = actions.flat_map(|end| {
             let result = self.after(end, true);
             let rebalance = result.as_ref().and_then(|step| self.rebalance_after(step));
             [result, rebalance]
         });
         let actions = actions.filter(Option::is_some).take(STEPS_MAX - 2);
-        [self.setup()]
-            .into_iter()
-            .chain(actions)
-            .chain(last)
-            .flatten()
+        [self.setup()].into_iter().chain(actions).chain(last).flatten()
     }
 
     /// Whether it shows the result of an action, which has [details](Self::details).
@@ -58,9 +52,7 @@ impl ShownStep {
             _ => (0..0, 0..0),
         };
         let actions = actions.map(|index| self.after(index + 1, false));
-        actions
-            .chain(phases.map(|index| self.phase(index)))
-            .flatten()
+        actions.chain(phases.map(|index| self.phase(index))).flatten()
     }
 
     /// The slide of the action that ends after this many actions, or with `sums_up` of the rolling restart that it ends.
@@ -93,10 +85,7 @@ impl ShownStep {
         if step.figure == FigureKind::Placement {
             step.group = None;
         }
-        step.from = session
-            .actions()
-            .get(end.checked_sub(1)?)
-            .map(|last| last.at);
+        step.from = session.actions().get(end.checked_sub(1)?).map(|last| last.at);
         let mut shown = self.moved_to(step)?;
         let action = if is_restart {
             keys::SLIDE_RESTART.into()
@@ -130,11 +119,7 @@ impl ShownStep {
             None => session.action_caption(is_compared)?,
         };
         let step = shown.captioned(&|_| Some(caption.clone()));
-        Some(if self.runs.len() == 1 {
-            at_worst(step, session, group)
-        } else {
-            step
-        })
+        Some(if self.runs.len() == 1 { at_worst(step, session, group) } else { step })
     }
 
     /// The slide of a group's rebalance, if the slide of its action rests on the wait before it.
@@ -142,9 +127,7 @@ impl ShownStep {
         let is_of_group = result.figure == FigureKind::Group && self.runs.len() == 1;
         let shown = is_of_group.then(|| self.moved_to(result.clone()))??;
         let phases = shown.runs.first()?.session.phases();
-        let first = phases
-            .iter()
-            .position(|phase| phase.kind == PhaseKind::State)?;
+        let first = phases.iter().position(|phase| phase.kind == PhaseKind::State)?;
         // The slide rests on the first request of the rebalance, if there is one, because the figure draws that.
         let request = phases
             .iter()
@@ -152,19 +135,13 @@ impl ShownStep {
             .position(|phase| matches!(phase.kind, PhaseKind::Request | PhaseKind::Heartbeat));
         let step = (result.at? < phases.get(first)?.at)
             .then(|| shown.phase(first + request.unwrap_or_default()))??;
-        Some(Step {
-            title: plain(&keys::SLIDE_REBALANCE.into()),
-            ..step
-        })
+        Some(Step { title: plain(&keys::SLIDE_REBALANCE.into()), ..step })
     }
 
     /// The group that a slide's numbers are limited to: the one that is open, unless rules or branches are compared.
     fn own_group(&self, slide: &Step) -> Option<&str> {
         let is_open = self.step.figure == FigureKind::Group && slide.group == self.step.group;
-        self.step
-            .group
-            .as_deref()
-            .filter(|_| is_open && self.contrast().is_none())
+        self.step.group.as_deref().filter(|_| is_open && self.contrast().is_none())
     }
 
     /// Adds the group to an action, unless that is about its consumers.
@@ -187,10 +164,8 @@ impl ShownStep {
             None => None,
         };
         let (title, text) = session.phase_caption()?;
-        let step = Step {
-            phase: Some(phase.kind),
-            ..self.focused(&session, session.step_of_action())
-        };
+        let step =
+            Step { phase: Some(phase.kind), ..self.focused(&session, session.step_of_action()) };
         let step = self.moved_to(step)?.captioned(&|locale| {
             let title = match run {
                 Some(run) if self.runs.len() > 1 => Message::new(keys::SLIDE_SYSTEM)
@@ -285,9 +260,7 @@ impl ShownStep {
             Some((group, None)) => Message::new(keys::FIGURE_UNSERVED).with("group", group),
             None => keys::SLIDE_NO_GROUP.into(),
         };
-        let text = self
-            .compared_rule()
-            .unwrap_or(keys::SLIDE_COORDINATOR.into());
+        let text = self.compared_rule().unwrap_or(keys::SLIDE_COORDINATOR.into());
         Some(shown.captioned(&|_| Some((title.clone(), vec![text.clone()]))))
     }
 
@@ -302,10 +275,7 @@ impl ShownStep {
         let runs = self.runs.iter().map(|run| &run.session).enumerate();
         let runs = runs.filter(|(_, session)| !names_actions || is_recent(session));
         let rank = |(index, session): &(usize, &Session)| {
-            (
-                names_actions && *index == 0,
-                session.severity(is_total, group),
-            )
+            (names_actions && *index == 0, session.severity(is_total, group))
         };
         let (worst, session) = runs.clone().rev().max_by_key(rank)?;
         let in_run = |action: Message, index| {
@@ -352,11 +322,9 @@ impl ShownStep {
         let has_figure = matches!(self.step.figure, FigureKind::Group | FigureKind::Chart);
         let group = self.step.group.clone();
         match group.filter(|id| has_figure && !run.consumers(id).is_empty()) {
-            group @ Some(_) if step.figure != FigureKind::Group => Step {
-                figure: FigureKind::Group,
-                group,
-                ..step
-            },
+            group @ Some(_) if step.figure != FigureKind::Group => {
+                Step { figure: FigureKind::Group, group, ..step }
+            }
             _ => {
                 let notable = || Some(ClusterState::of_run(run).notable_group()?.to_string());
                 let group = step.group.clone().or_else(notable);
@@ -369,22 +337,14 @@ impl ShownStep {
     pub(super) fn moved_to(&self, step: Step) -> Option<Self> {
         let (first, others) = self.runs.split_first()?;
         let show = |step: Step| {
-            let step = Step {
-                compare: self.step.compare.clone(),
-                label: self.step.label.clone(),
-                ..step
-            };
+            let step =
+                Step { compare: self.step.compare.clone(), label: self.step.label.clone(), ..step };
             let mut others = others.iter().map(|run| run.session.clone());
             let mut next = |_: &_| others.next().ok_or(keys::WALKTHROUGH_NEEDS_GROUP.into());
             Self::new(&first.session, 0, &step, &mut next).ok()
         };
-        show(step.clone()).or_else(|| {
-            show(Step {
-                figure: FigureKind::Cluster,
-                group: None,
-                ..step
-            })
-        })
+        show(step.clone())
+            .or_else(|| show(Step { figure: FigureKind::Cluster, group: None, ..step }))
     }
 
     fn captioned(&self, caption: &dyn Fn(Locale) -> Option<Caption>) -> Step {
@@ -412,11 +372,7 @@ fn at_worst(mut step: Step, mut session: Session, group: Option<&str>) -> Step {
     {
         session.seek_position(session.position_at(end.0, pause.end - 1));
         if progress(&session) == end {
-            Step {
-                at: step.at,
-                actions: step.actions,
-                ..
-            } = session.step_here();
+            Step { at: step.at, actions: step.actions, .. } = session.step_here();
         }
     }
     step
@@ -457,9 +413,6 @@ mod tests {
 
     #[test]
     fn only_a_text_that_is_cut_ends_with_an_ellipsis() {
-        assert_eq!(
-            [5, 4].map(|most| shortened("协调器迁移", most)),
-            ["协调器迁移", "协调器…"]
-        );
+        assert_eq!([5, 4].map(|most| shortened("协调器迁移", most)), ["协调器迁移", "协调器…"]);
     }
 }

@@ -66,8 +66,7 @@ impl Collector {
         content: &mut dyn Read,
     ) -> Result<(), Problem> {
         if location.is_unsafe {
-            self.budget
-                .admit_name(u64_of(location.root.len() + location.path.len()))?;
+            self.budget.admit_name(u64_of(location.root.len() + location.path.len()))?;
             self.unsafe_entries.push(location);
             return Ok(());
         }
@@ -93,10 +92,9 @@ impl Collector {
             return Ok(());
         }
         let (kind, text) = match kind {
-            Ok(FileKind::File) if may_open(&location.path) => (
-                FileKind::File,
-                self.read_text(metadata.size, content).map(Some),
-            ),
+            Ok(FileKind::File) if may_open(&location.path) => {
+                (FileKind::File, self.read_text(metadata.size, content).map(Some))
+            }
             Ok(kind) => (kind, Ok(None)),
             Err(problem) => (FileKind::File, Err(problem)),
         };
@@ -147,10 +145,7 @@ impl Collector {
         }
         let root_entry =
             truncation.map(|problem| Entry::new(".".to_owned(), FileKind::Dir, Err(problem)));
-        let mut entries: Vec<_> = root_entry
-            .into_iter()
-            .chain(entries.into_values())
-            .collect();
+        let mut entries: Vec<_> = root_entry.into_iter().chain(entries.into_values()).collect();
         if has_skipped {
             Entry::note_on_first(&mut entries, Repair::UnsafePaths);
         }
@@ -161,11 +156,7 @@ impl Collector {
     /// regular entry or form a second volume. Returns whether any was left out.
     fn merge_unsafe_entries(&mut self) -> bool {
         let mut has_skipped = false;
-        for location in self
-            .unsafe_entries
-            .drain(..)
-            .filter(|location| !location.path.is_empty())
-        {
+        for location in self.unsafe_entries.drain(..).filter(|location| !location.path.is_empty()) {
             if self.volumes.is_empty() {
                 self.volumes.insert(location.root.clone(), BTreeMap::new());
             }

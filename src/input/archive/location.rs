@@ -45,9 +45,7 @@ impl EntryLocation {
             }
         }
         if name.len() > PATH_BYTES_MAX {
-            problem = Some(Problem::LongName {
-                limit: u64_of(PATH_BYTES_MAX),
-            });
+            problem = Some(Problem::LongName { limit: u64_of(PATH_BYTES_MAX) });
         }
         // The macOS Finder stores extended attributes in this parallel tree.
         if parts.first().is_some_and(|part| part == "__MACOSX") {
@@ -61,11 +59,8 @@ impl EntryLocation {
         })?;
         let (root, inside) = parts.split_at_checked(depth)?;
         let belongs = |(top, below): (&String, &[String])| is_at_top(top, below.is_empty());
-        let root: Vec<&str> = root
-            .iter()
-            .map(String::as_str)
-            .filter(|part| *part != "..")
-            .collect();
+        let root: Vec<&str> =
+            root.iter().map(String::as_str).filter(|part| *part != "..").collect();
         inside.split_first().is_none_or(belongs).then(|| Self {
             root: root.join("/"),
             is_cluster,
@@ -98,19 +93,13 @@ mod tests {
         let other = |root, path| Some((root, false, path));
         let cases = [
             ("__cluster", cluster("__cluster", "")),
-            (
-                "./__cluster/assignment.json",
-                cluster("__cluster", "assignment.json"),
-            ),
+            ("./__cluster/assignment.json", cluster("__cluster", "assignment.json")),
             (
                 "data/__cluster/txn_state/slot-1.json",
                 cluster("data/__cluster", "txn_state/slot-1.json"),
             ),
             ("./assignment.json", other("", "assignment.json")),
-            (
-                "old//__consumer_offsets/a/b.json",
-                other("old", "__consumer_offsets/a/b.json"),
-            ),
+            ("old//__consumer_offsets/a/b.json", other("old", "__consumer_offsets/a/b.json")),
             (
                 "__consumer_offsets/__cluster/x.json",
                 other("", "__consumer_offsets/__cluster/x.json"),
@@ -131,11 +120,7 @@ mod tests {
         for (name, expected) in cases {
             let location = EntryLocation::of(name.as_bytes());
             let actual = location.as_ref().map(|location| {
-                (
-                    location.root.as_str(),
-                    location.is_cluster,
-                    location.path.as_str(),
-                )
+                (location.root.as_str(), location.is_cluster, location.path.as_str())
             });
             assert_eq!(actual, expected, "{name}");
         }
@@ -143,17 +128,11 @@ mod tests {
 
     #[test]
     fn rejects_unsafe_names() {
-        let long = format!(
-            "__cluster/__consumer_offsets/{}.json",
-            "x".repeat(PATH_BYTES_MAX)
-        );
+        let long = format!("__cluster/__consumer_offsets/{}.json", "x".repeat(PATH_BYTES_MAX));
         let limit = u64_of(PATH_BYTES_MAX);
         let names: [(&[u8], Problem); 5] = [
             (b"/data/__cluster/assignment.json", Problem::Absolute),
-            (
-                b"__cluster/__consumer_offsets/../../../etc/passwd",
-                Problem::LeadsOut,
-            ),
+            (b"__cluster/__consumer_offsets/../../../etc/passwd", Problem::LeadsOut),
             (b"../__cluster/assignment.json", Problem::LeadsOut),
             (b"__cluster/__consumer_offsets/caf\xe9.json", Problem::Name),
             (long.as_bytes(), Problem::LongName { limit }),

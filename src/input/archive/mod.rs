@@ -47,14 +47,7 @@ impl Entry {
             Ok(text) => (text, None),
             Err(problem) => (None, Some(problem)),
         };
-        Self {
-            path,
-            kind,
-            text,
-            problem,
-            modified_ms: None,
-            repairs: Vec::new(),
-        }
+        Self { path, kind, text, problem, modified_ms: None, repairs: Vec::new() }
     }
 
     /// Converts to a file whose problem is described in `locale`.
@@ -85,9 +78,7 @@ pub(super) async fn read_tar(
     let mut collector = Collector::new(*limits, nesting);
     let outcome = tarball::read(stream, &mut collector).await;
     let limit = limits.unpacked_bytes;
-    let over_limit = stream
-        .is_over_limit()
-        .then_some(Problem::Unpacked { limit });
+    let over_limit = stream.is_over_limit().then_some(Problem::Unpacked { limit });
     collector.finish(over_limit.or(outcome.err()))
 }
 

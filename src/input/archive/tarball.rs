@@ -96,9 +96,7 @@ async fn read_entry(
             Some(size) if is_last => size,
             _ => header.entry_size()?,
         };
-        let padded = size
-            .checked_next_multiple_of(BLOCK_BYTES)
-            .ok_or(Stop::Broken)?;
+        let padded = size.checked_next_multiple_of(BLOCK_BYTES).ok_or(Stop::Broken)?;
         bytes = padded.saturating_add(BLOCK_BYTES).saturating_add(bytes);
         let mut content = Read::take(&mut *stream, size);
         if kind.is_gnu_longname() {
@@ -160,9 +158,7 @@ impl Extension {
     fn read_body(&mut self, content: &mut io::Take<impl Read>) -> Result<Vec<u8>, Stop> {
         let size = content.limit();
         if size > EXTENSION_BYTES_MAX {
-            self.problem = Some(Problem::LongName {
-                limit: EXTENSION_BYTES_MAX,
-            });
+            self.problem = Some(Problem::LongName { limit: EXTENSION_BYTES_MAX });
             return Ok(Vec::new());
         }
         let mut text = Vec::new();
@@ -251,9 +247,7 @@ fn is_header(block: &[u8; 512]) -> bool {
     let sum = |bytes: &[u8]| bytes.iter().copied().map(u32::from).sum::<u32>();
     let written = sum(block.get(148..156).unwrap_or_default());
     let expected = sum(block) - written + 8 * u32::from(b' ');
-    Header::from_byte_slice(block)
-        .cksum()
-        .is_ok_and(|stored| stored == expected)
+    Header::from_byte_slice(block).cksum().is_ok_and(|stored| stored == expected)
 }
 
 impl<S: ReaderAt> Stream for BufReader<RangeReader<&S>> {
@@ -268,9 +262,7 @@ impl<S: ReaderAt> Stream for BufReader<RangeReader<&S>> {
         self.consume(buffered);
         let (at, end) = (self.get_ref().position(), self.get_ref().end_offset());
         let next = at.checked_add(bytes - u64_of(buffered));
-        let next = next
-            .filter(|next| *next <= end)
-            .ok_or(ErrorKind::UnexpectedEof)?;
+        let next = next.filter(|next| *next <= end).ok_or(ErrorKind::UnexpectedEof)?;
         *self.get_mut() = RangeReader::new(*self.get_ref().get_ref(), next..end);
         Ok(())
     }

@@ -19,9 +19,7 @@ use crate::volume::FileKind;
 /// Locates the central directory. Returns `None` if there is none.
 pub fn open<S: ReaderAt>(source: &S, length: u64) -> Option<ZipArchive<&S>> {
     let mut buffer = vec![0; MAX_CENTRAL_DIRECTORY_RECORD_SIZE];
-    ZipLocator::new()
-        .locate_in_reader(source, &mut buffer, length)
-        .ok()
+    ZipLocator::new().locate_in_reader(source, &mut buffer, length).ok()
 }
 
 /// Reads all entries. An error is the reason reading stopped early.
@@ -72,10 +70,7 @@ fn metadata_of(entry: &ZipFileHeaderRecord) -> Metadata {
         // An MS-DOS time has no time zone and may be off by many hours.
         ZipDateTimeKind::Local(_) => None,
     };
-    Metadata {
-        size: entry.uncompressed_size_hint(),
-        modified,
-    }
+    Metadata { size: entry.uncompressed_size_hint(), modified }
 }
 
 fn kind_of(entry: &ZipFileHeaderRecord) -> Result<FileKind, Problem> {
@@ -95,18 +90,14 @@ pub fn open_entry<'a, S: ReaderAt>(
     if entry.flags().is_encrypted() {
         return Err(Problem::Encrypted);
     }
-    let data = archive
-        .get_entry(entry.wayfinder())
-        .map_err(|_| Problem::Damaged)?;
+    let data = archive.get_entry(entry.wayfinder()).map_err(|_| Problem::Damaged)?;
     match entry.compression_method() {
         CompressionMethod::STORE => Ok(Box::new(data.verifying_reader(data.reader()))),
         CompressionMethod::DEFLATE => {
             let unpacked = DeflateDecoder::new(data.reader());
             Ok(Box::new(data.verifying_reader(unpacked)))
         }
-        other => Err(Problem::Method {
-            method: other.as_u16(),
-        }),
+        other => Err(Problem::Method { method: other.as_u16() }),
     }
 }
 

@@ -72,11 +72,7 @@ impl Pod {
 
 /// The cluster from which a copy was taken. A command must quote these values.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
-#[serde(
-    tag = "system",
-    rename_all = "lowercase",
-    rename_all_fields = "camelCase"
-)]
+#[serde(tag = "system", rename_all = "lowercase", rename_all_fields = "camelCase")]
 pub enum Source {
     Kaas {
         release: String,
@@ -176,17 +172,11 @@ impl Manifest {
                 None => Err(Message::new(keys::MANIFEST_NO_PART).with("name", quoted(&part.name))),
             }
         };
-        self.parts
-            .iter()
-            .filter(|part| part.outcome != Outcome::NoTool)
-            .map(locate)
-            .collect()
+        self.parts.iter().filter(|part| part.outcome != Outcome::NoTool).map(locate).collect()
     }
 
     pub fn has_failed_part(&self) -> bool {
-        self.parts
-            .iter()
-            .any(|part| part.outcome == Outcome::Failed)
+        self.parts.iter().any(|part| part.outcome == Outcome::Failed)
     }
 
     pub fn extras(&self) -> Extras {
@@ -208,11 +198,8 @@ impl Manifest {
         for value in brokers.flat_map(BTreeMap::values_mut) {
             *value = without_passwords(value);
         }
-        let silent = (ready_pods.clone()).filter(|(id, _)| {
-            self.healthz
-                .as_ref()
-                .is_some_and(|all| !all.contains_key(*id))
-        });
+        let silent = (ready_pods.clone())
+            .filter(|(id, _)| self.healthz.as_ref().is_some_and(|all| !all.contains_key(*id)));
         Extras {
             calls: calls.into_iter().flatten().collect(),
             source: self.source.clone().checked(),
@@ -220,21 +207,15 @@ impl Manifest {
             pods: self.pods.clone(),
             recorded_version: self.recorded_version,
             given_version: None,
-            rollout: self.rollout.clone().map(|rollout| Rollout {
-                ready_replicas: u32_of(ready_pods.count()),
-                ..rollout
-            }),
+            rollout: self
+                .rollout
+                .clone()
+                .map(|rollout| Rollout { ready_replicas: u32_of(ready_pods.count()), ..rollout }),
             quorum_failure: self.quorum_failure,
             healthz: self.healthz.clone().unwrap_or_default(),
             silent_brokers: silent.map(|(id, _)| id.clone()).collect(),
             broker_settings,
-            has_login: matches!(
-                self.source,
-                Source::Kafka {
-                    command_config: Some(_),
-                    ..
-                }
-            ),
+            has_login: matches!(self.source, Source::Kafka { command_config: Some(_), .. }),
             ..Extras::default()
         }
     }
@@ -244,13 +225,7 @@ impl Source {
     /// Drops what could choose a program. `None` if a value could act as an option or end a line.
     fn checked(mut self) -> Option<Self> {
         let values = match &mut self {
-            Self::Kaas {
-                release,
-                namespace,
-                context,
-                state_directory,
-                stateful_set,
-            } => {
+            Self::Kaas { release, namespace, context, state_directory, stateful_set } => {
                 vec![
                     Some(release),
                     namespace.as_mut(),

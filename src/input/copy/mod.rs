@@ -103,13 +103,7 @@ impl Extras {
     /// Whether Kafka's tools ran through `--exec`, and so one after another.
     #[must_use]
     pub const fn uses_exec(&self) -> bool {
-        matches!(
-            self.source,
-            Some(Source::Kafka {
-                used_exec: true,
-                ..
-            })
-        )
+        matches!(self.source, Some(Source::Kafka { used_exec: true, .. }))
     }
 
     /// Before 0.7.0, a manifest had no times for the quorum. That table was read last, and has the time of its answer.
@@ -144,10 +138,7 @@ impl Extras {
     /// Whether a `NetworkPolicy` can explain the silent brokers. The pod that asks then reaches at most its own broker.
     #[must_use]
     pub fn may_block_healthz(&self) -> bool {
-        matches!(
-            (self.healthz.len(), self.silent_brokers.len()),
-            (0, 1..) | (1, 2..)
-        )
+        matches!((self.healthz.len(), self.silent_brokers.len()), (0, 1..) | (1, 2..))
     }
 
     /// Whether a scale-down has removed this kaas broker, and its pod is gone.
@@ -166,11 +157,7 @@ impl Extras {
             let [old, new] = [old, new].map(|pods| pods.get(*id).map(|pod| &pod.instance));
             old != new
         };
-        old.keys()
-            .chain(new.keys())
-            .filter(is_changed)
-            .cloned()
-            .collect()
+        old.keys().chain(new.keys()).filter(is_changed).cloned().collect()
     }
 
     /// How often each kaas broker has at least restarted before a later copy, as far as both show their pods.
@@ -207,14 +194,9 @@ impl Extras {
     /// # Errors
     /// The manifests name two releases of kaas, whose offsets do not fit each other.
     pub fn require_same_release(&self, other: &Self) -> Result<(), Message> {
-        if let Some(Source::Kaas {
-            release, namespace, ..
-        }) = &self.source
-            && let Some(Source::Kaas {
-                release: other_release,
-                namespace: other_namespace,
-                ..
-            }) = &other.source
+        if let Some(Source::Kaas { release, namespace, .. }) = &self.source
+            && let Some(Source::Kaas { release: other_release, namespace: other_namespace, .. }) =
+                &other.source
             && (release != other_release
                 || matches!((namespace, other_namespace), (Some(one), Some(other)) if one != other && is_withheld(one) == is_withheld(other)))
         {
@@ -249,12 +231,8 @@ impl Progress {
 /// The archive that a path leads into, or else the path.
 #[must_use]
 pub fn outer_path(path: &str) -> &str {
-    let mut parents = path
-        .match_indices('/')
-        .filter_map(|(end, _)| path.get(..end));
-    parents
-        .find(|parent| is_archive_name(parent))
-        .unwrap_or(path)
+    let mut parents = path.match_indices('/').filter_map(|(end, _)| path.get(..end));
+    parents.find(|parent| is_archive_name(parent)).unwrap_or(path)
 }
 
 /// The name of a file, without the ending of its compression.

@@ -57,11 +57,7 @@ impl Search {
         if is_kept || is_manifest(&path) {
             let (folder, _) = path.rsplit_once('/').unwrap_or_default();
             let files = self.folders.entry(folder.to_owned()).or_default();
-            let text = if files.contains_key(&path) {
-                Err(Problem::Twice)
-            } else {
-                text.map(Some)
-            };
+            let text = if files.contains_key(&path) { Err(Problem::Twice) } else { text.map(Some) };
             files.insert(path.clone(), Entry::new(path, FileKind::File, text));
         }
     }
@@ -74,10 +70,7 @@ impl Search {
     /// Each manifest with its folder.
     pub(crate) fn into_manifests(self) -> impl Iterator<Item = (String, Entry)> {
         self.folders.into_iter().filter_map(|(folder, files)| {
-            Some((
-                folder,
-                files.into_values().find(|file| is_manifest(&file.path))?,
-            ))
+            Some((folder, files.into_values().find(|file| is_manifest(&file.path))?))
         })
     }
 
@@ -93,18 +86,12 @@ impl Search {
                 let text = file.text.as_ref();
                 has_manifest || text.is_none_or(|text| belongs_to_tables(path, text, false))
             });
-            if files
-                .values()
-                .all(|file| file.problem == Some(Problem::Utf8))
-            {
+            if files.values().all(|file| file.problem == Some(Problem::Utf8)) {
                 continue;
             }
             // A folder precedes its subfolders.
             let above = sets.iter_mut().find(|(top, own)| {
-                let paths = own
-                    .iter()
-                    .chain(files.values())
-                    .map(|file| file.path.as_str());
+                let paths = own.iter().chain(files.values()).map(|file| file.path.as_str());
                 (top.is_empty() || folder.starts_with(&format!("{top}/"))) && is_one_set(paths)
             });
             match above {
@@ -115,9 +102,7 @@ impl Search {
         let mut copies = self.archives;
         copies.extend(sets.into_iter().map(|(folder, files)| (folder, Ok(files))));
         if copies.len() > 1 {
-            return Err(InputError::several(
-                copies.into_iter().map(|(path, _)| path),
-            ));
+            return Err(InputError::several(copies.into_iter().map(|(path, _)| path)));
         }
         copies.pop().ok_or(InputError::NoVolume)?.1
     }

@@ -39,10 +39,7 @@ pub fn broker_settings(output: &str, has_finished: bool) -> BrokerSettings {
             entry.extend([line, "\n"]);
         }
     }
-    if let Some(own) = broker
-        .filter(|_| !has_finished)
-        .and_then(|id| all.get_mut(&id))
-    {
+    if let Some(own) = broker.filter(|_| !has_finished).and_then(|id| all.get_mut(&id)) {
         own.clear();
     }
     all
@@ -85,16 +82,12 @@ pub(crate) fn is_anonymous(value: &str) -> bool {
 #[must_use]
 pub fn without_node_addresses(setting: &str, value: &str) -> String {
     let listener = |text: &str| {
-        let (name, address) = text
-            .split_once("://")
-            .filter(|_| setting.ends_with("listeners"))?;
+        let (name, address) = text.split_once("://").filter(|_| setting.ends_with("listeners"))?;
         let address: SocketAddr = address.trim().parse().ok()?;
         let is_local = address.ip().is_loopback() || address.ip().is_unspecified();
         (!is_local).then(|| format!("{name}://*:{}", address.port()))
     };
-    let each = value
-        .split(',')
-        .map(|text| listener(text).unwrap_or_else(|| text.to_owned()));
+    let each = value.split(',').map(|text| listener(text).unwrap_or_else(|| text.to_owned()));
     Vec::from_iter(each).join(",")
 }
 
@@ -110,41 +103,20 @@ mod tests {
 All configs for broker 2 are:
   log.retention.hours=168 sensitive=false synonyms={}";
         let listeners = BTreeMap::from([("listeners".into(), "A://h:1,B://h:2".into())]);
-        assert_eq!(
-            broker_settings(output, false),
-            [(1, listeners), (2, BTreeMap::new())].into()
-        );
-        assert_eq!(
-            broker_settings(output, true)[&2]["log.retention.hours"],
-            "168"
-        );
+        assert_eq!(broker_settings(output, false), [(1, listeners), (2, BTreeMap::new())].into());
+        assert_eq!(broker_settings(output, true)[&2]["log.retention.hours"], "168");
     }
 
     #[test]
     fn a_url_loses_its_password_and_nothing_else() {
         for (url, masked) in [
-            (
-                "https://me:s3cret@host/token",
-                "https://me:[hidden]@host/token",
-            ),
-            (
-                "https://me:s3:c@t@host:8443",
-                "https://me:[hidden]@host:8443",
-            ),
-            (
-                "https://me:s3c/ret@host/token",
-                "https://me:[hidden]@host/token",
-            ),
-            (
-                "https://me@corp.test:s3cret@host",
-                "https://me@corp.test:[hidden]@host",
-            ),
+            ("https://me:s3cret@host/token", "https://me:[hidden]@host/token"),
+            ("https://me:s3:c@t@host:8443", "https://me:[hidden]@host:8443"),
+            ("https://me:s3c/ret@host/token", "https://me:[hidden]@host/token"),
+            ("https://me@corp.test:s3cret@host", "https://me@corp.test:[hidden]@host"),
             ("https://me:2024/s3:7@host", "https://me:[hidden]@host"),
             ("https://t0ken@host", "https://[hidden]@host"),
-            (
-                "https://h/t?credential=a@b",
-                "https://h/t?credential=[hidden]",
-            ),
+            ("https://h/t?credential=a@b", "https://h/t?credential=[hidden]"),
             ("a://h:1,b://:s3cret@i:2", "a://h:1,b://:[hidden]@i:2"),
             (
                 "https://h/t?id=7&client_secret=s3&x=1",

@@ -67,10 +67,7 @@ fn shared_manifest(
         .flat_map(Map::values_mut);
     for (name, value) in brokers.filter_map(Value::as_object_mut).flatten() {
         if let Some(text) = value.as_str().filter(|text| !is_anonymous(text)) {
-            let number = number_of(
-                &without_node_addresses(name, &without_passwords(text)),
-                values,
-            );
+            let number = number_of(&without_node_addresses(name, &without_passwords(text)), values);
             *value = format!("{WITHHELD}{number})").into();
         }
     }

@@ -18,11 +18,7 @@ impl<'a> Partitions<'a> {
     /// Reads the short form.
     pub(super) fn parse(form: &'a str) -> Self {
         let topics = form.split(' ').filter_map(|topic| topic.split_once(':'));
-        let indexes = |list: &str| {
-            list.split(',')
-                .filter_map(|index| index.parse().ok())
-                .collect()
-        };
+        let indexes = |list: &str| list.split(',').filter_map(|index| index.parse().ok()).collect();
         Self {
             by_topic: topics.map(|(topic, list)| (topic, indexes(list))).collect(),
             unnamed: form.parse().unwrap_or(0),
@@ -66,8 +62,7 @@ fn is_of_name(mark: char) -> bool {
 
 /// The names and numbers in a text.
 pub(super) fn words(text: &str) -> impl DoubleEndedIterator<Item = &str> {
-    text.split(|mark| !is_of_name(mark))
-        .filter(|word| !word.is_empty())
+    text.split(|mark| !is_of_name(mark)).filter(|word| !word.is_empty())
 }
 
 pub(super) fn index(word: &str) -> Option<&str> {
@@ -83,18 +78,9 @@ fn dashed(text: &str) -> Option<Vec<(&str, &str)>> {
         None => text.split(['(', '[', '"', '\\']).next()?,
     };
     let items = list.split(", ").filter(|_| !list.is_empty());
-    let names = items.map(|item| {
-        item.split(' ')
-            .next()
-            .filter(|name| name.chars().all(is_of_name))
-    });
-    names
-        .map(|name| {
-            name?
-                .rsplit_once('-')
-                .filter(|(_, last)| index(last).is_some())
-        })
-        .collect()
+    let names =
+        items.map(|item| item.split(' ').next().filter(|name| name.chars().all(is_of_name)));
+    names.map(|name| name?.rsplit_once('-').filter(|(_, last)| index(last).is_some())).collect()
 }
 
 /// `TopicPartition(topic='orders', partition=0)` or `{topic:orders partition:0}`.
@@ -132,7 +118,5 @@ fn bracketed(list: &str) -> Option<Vec<(&str, &str)>> {
 /// `3 partition(s) being added to group assignment of 9 partition(s)` gives 12.
 fn counted(message: &str) -> Option<u32> {
     let mut parts = message.split_terminator(" partition(s)");
-    parts.try_fold(0_u32, |sum, part| {
-        sum.checked_add(words(part).next_back()?.parse().ok()?)
-    })
+    parts.try_fold(0_u32, |sum, part| sum.checked_add(words(part).next_back()?.parse().ok()?))
 }

@@ -39,11 +39,8 @@ const PACKAGES: [&str; 14] = [
 const MODULES: &str = "admin authorizer client cluster conn consumer controller coordinator log metrics net network producer \
     protocol raft request sasl security server utils zk zookeeper";
 /// The ends of those that layouts shorten.
-const CLASSES: [&str; 3] = [
-    "ConsumerCoordinator",
-    "AbstractCoordinator",
-    "Container$ListenerConsumer",
-];
+const CLASSES: [&str; 3] =
+    ["ConsumerCoordinator", "AbstractCoordinator", "Container$ListenerConsumer"];
 
 impl Author {
     /// `excerpt` is the part of `text` that a report would quote.
@@ -78,9 +75,7 @@ impl Author {
 }
 
 fn is_of_kafka(logger: &str) -> bool {
-    let module = logger
-        .strip_prefix("kafka.")
-        .and_then(|rest| rest.split('.').next());
+    let module = logger.strip_prefix("kafka.").and_then(|rest| rest.split('.').next());
     PACKAGES.iter().any(|name| logger.starts_with(name))
         || logger.contains(".org.apache.kafka.")
         || MODULES.split(' ').any(|name| Some(name) == module)
@@ -92,10 +87,7 @@ fn logger(text: &str) -> Option<(&str, &str)> {
     static LAYOUTS: LazyLock<Option<Regex>> = LazyLock::new(|| {
         let level = r"\b(?:TRACE|DEBUG|INFO|WARN|WARNING|ERROR|SEVERE|CRITICAL|FATAL)";
         let thread = r"\]? +(?:[0-9]+ +--- +)?(?:\[[^\]\n]*\]:? +|- )*";
-        let (dotted, humped) = (
-            r"[\w$]+(?:\.[\w$]+)+",
-            r"[A-Za-z][a-z]+(?:\$?[A-Z]+[a-z0-9]*)+",
-        );
+        let (dotted, humped) = (r"[\w$]+(?:\.[\w$]+)+", r"[A-Za-z][a-z]+(?:\$?[A-Z]+[a-z0-9]*)+");
         let class = r"[a-z]\w*(?:\.\w+)*\.[A-Z][\w$]*";
         let layouts = [
             format!(r"{level}{thread}({dotted}|{humped})(?::[0-9]+)? +(?:--?|:) "),
@@ -126,10 +118,7 @@ fn begins_as_kafka(excerpt: &str) -> bool {
         let layout = r"(?:[^a-z\[]|\[[^\] ]*\])*";
         let exception = r#"(?:Caused by: |Exception in thread "[^"]*" )?org\.apache\.kafka\.(?:clients|common)\."#;
         let contexts = CONTEXTS.map(regex::escape).join("|");
-        Regex::new(&format!(
-            r"^(?:%[0-7]\||{layout}(?:{exception}|{contexts}))"
-        ))
-        .ok()
+        Regex::new(&format!(r"^(?:%[0-7]\||{layout}(?:{exception}|{contexts}))")).ok()
     });
     START.as_ref().is_some_and(|start| start.is_match(excerpt))
 }

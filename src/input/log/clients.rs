@@ -95,12 +95,7 @@ const JAVA: Client = Client {
     batch_records: Some(500),
 };
 
-const NOT_JAVA: Client = Client {
-    is_java: false,
-    batch: "",
-    batch_records: None,
-    ..JAVA
-};
+const NOT_JAVA: Client = Client { is_java: false, batch: "", batch_records: None, ..JAVA };
 
 /// If a line has the markers of several, the first applies.
 const CLIENTS: &[Client] = &[
@@ -121,11 +116,7 @@ const CLIENTS: &[Client] = &[
     Client {
         library: ClientLibrary::ConnectTask,
         name: "Connect sink task",
-        markers: &[
-            "connector-consumer-",
-            "WorkerSinkTask",
-            "org.apache.kafka.connect.",
-        ],
+        markers: &["connector-consumer-", "WorkerSinkTask", "org.apache.kafka.connect."],
         session: "consumer.override.session.timeout.ms",
         heartbeat: "consumer.override.heartbeat.interval.ms",
         poll: "consumer.override.max.poll.interval.ms",
@@ -316,10 +307,7 @@ const CLIENTS: &[Client] = &[
 
 impl ClientLibrary {
     pub fn client(self) -> &'static Client {
-        CLIENTS
-            .iter()
-            .find(|client| client.library == self)
-            .unwrap_or(&JAVA)
+        CLIENTS.iter().find(|client| client.library == self).unwrap_or(&JAVA)
     }
 
     /// The library that writes a program's messages.
@@ -348,14 +336,9 @@ impl ClientLibrary {
             ("connector-consumer", Self::ConnectTask),
             ("consumer", Self::Java),
         ];
-        let parts = [
-            ("-StreamThread-", Self::Streams),
-            ("segmentio/kafka-go", Self::KafkaGo),
-        ];
-        let is_start = |start: &str| {
-            id.strip_prefix(start)
-                .is_some_and(|rest| rest.starts_with('-'))
-        };
+        let parts = [("-StreamThread-", Self::Streams), ("segmentio/kafka-go", Self::KafkaGo)];
+        let is_start =
+            |start: &str| id.strip_prefix(start).is_some_and(|rest| rest.starts_with('-'));
         let is_worker = id
             .strip_prefix("connect-")
             .is_some_and(|rest| rest.starts_with(|mark: char| mark.is_ascii_digit()));
@@ -363,10 +346,7 @@ impl ClientLibrary {
             .into_iter()
             .filter(|(part, _)| id.contains(part))
             .chain(defaults.into_iter().filter(|(start, _)| is_start(start)));
-        found
-            .next()
-            .map(|(_, library)| library)
-            .or(is_worker.then_some(Self::ConnectWorker))
+        found.next().map(|(_, library)| library).or(is_worker.then_some(Self::ConnectWorker))
     }
 
     /// The library or framework whose markers a line has.
@@ -380,9 +360,7 @@ impl ClientLibrary {
             (owners, AhoCorasick::new(markers).ok())
         });
         let hits = MARKERS.1.as_ref()?.find_overlapping_iter(line);
-        let first = hits
-            .filter_map(|hit| MARKERS.0.get(hit.pattern().as_usize()))
-            .min()?;
+        let first = hits.filter_map(|hit| MARKERS.0.get(hit.pattern().as_usize())).min()?;
         Some(CLIENTS.get(*first)?.library)
     }
 }

@@ -95,20 +95,14 @@ impl Decoder {
             Self::Head(..) | Self::Utf8 => Ending::Text(None),
             Self::Utf16(mut decoder, check) => {
                 let (.., is_cut) = decoder.decode_to_utf8(&[], &mut [0; 8], true);
-                check
-                    .finish(is_cut)
-                    .map_or(Ending::Text(None), Ending::Mixed)
+                check.finish(is_cut).map_or(Ending::Text(None), Ending::Mixed)
             }
             Self::Reencoded(_) => Ending::Text(Some(Message::new(keys::INPUT_REENCODED))),
             Self::Gzip(mut gzip, mut inner) => {
                 let is_complete = gzip.try_finish().is_ok();
                 inner.push(gzip.get_ref(), sink);
                 let ending = inner.finish(sink);
-                if is_complete {
-                    ending
-                } else {
-                    ending.damaged()
-                }
+                if is_complete { ending } else { ending.damaged() }
             }
             Self::Archive(bundle, bytes) => Ending::Archive(bundle, bytes),
             Self::Ended(ending) => ending,

@@ -19,8 +19,7 @@ pub(super) fn anchors() -> impl Iterator<Item = String> {
 /// Whether a line has the form of a dump's, and not that of a `.properties` file. In an export that
 /// is newest first, the header comes last.
 pub(crate) fn is_dumped(text: &str, follows_header: bool) -> bool {
-    text.split_once(" = ")
-        .is_some_and(|(key, _)| follows_header || key.trim_end().contains('\t'))
+    text.split_once(" = ").is_some_and(|(key, _)| follows_header || key.trim_end().contains('\t'))
 }
 
 /// Takes the setting on a line of a dump, and says whether it counts as recognized.
@@ -47,13 +46,9 @@ pub(super) fn read(settings: &mut Settings, text: &str, line: u64) -> bool {
 
 /// `key = value` after any prefix.
 fn dumped(text: &str) -> Option<(Setting, &str)> {
-    let (before, value) = text
-        .split_once(" = ")
-        .filter(|_| !text.trim_start().starts_with(['#', '!']))?;
+    let (before, value) =
+        text.split_once(" = ").filter(|_| !text.trim_start().starts_with(['#', '!']))?;
     let key = before.rsplit([' ', '\t', '"', ',']).next()?;
     // rsyslog writes a tab as `#011`. A quote ends the JSON string or CSV cell.
-    Some((
-        key.trim_start_matches("#011").parse().ok()?,
-        value.split('"').next()?,
-    ))
+    Some((key.trim_start_matches("#011").parse().ok()?, value.split('"').next()?))
 }

@@ -28,10 +28,7 @@ pub struct KafkaError {
 #[must_use]
 pub fn kafka_errors() -> &'static [KafkaError] {
     static ERRORS: LazyLock<Vec<KafkaError>> = LazyLock::new(|| {
-        include_str!("errors.tsv")
-            .lines()
-            .filter_map(KafkaError::parse)
-            .collect()
+        include_str!("errors.tsv").lines().filter_map(KafkaError::parse).collect()
     });
     &ERRORS
 }
@@ -40,9 +37,8 @@ pub fn kafka_errors() -> &'static [KafkaError] {
 #[must_use]
 pub fn errors_named_in(text: &str) -> Vec<&'static KafkaError> {
     let text = text.to_lowercase();
-    let words: Vec<_> = text
-        .split(|mark: char| !(mark.is_ascii_alphanumeric() || mark == '_'))
-        .collect();
+    let words: Vec<_> =
+        text.split(|mark: char| !(mark.is_ascii_alphanumeric() || mark == '_')).collect();
     let code = text
         .trim_start_matches("error")
         .trim_start_matches([' ', '_'])
@@ -60,9 +56,7 @@ pub fn errors_named_in(text: &str) -> Vec<&'static KafkaError> {
             text.contains(&own.to_lowercase())
         };
         code == Some(error.code)
-            || words
-                .iter()
-                .any(|word| word.eq_ignore_ascii_case(error.name))
+            || words.iter().any(|word| word.eq_ignore_ascii_case(error.name))
             || error.wordings.iter().any(|(_, wording)| has(wording))
     };
     kafka_errors().iter().filter(is_named).collect()
@@ -149,12 +143,7 @@ fn spellings(name: &str, signal: Option<Signal>) -> Vec<String> {
     }
     if signal.is_some_and(Signal::is_of_group) {
         let blanks = lower.replace('_', " ");
-        all.extend([
-            lower.replace('_', "-"),
-            words.join(" "),
-            capitalized(&blanks),
-            blanks,
-        ]);
+        all.extend([lower.replace('_', "-"), words.join(" "), capitalized(&blanks), blanks]);
     }
     all
 }

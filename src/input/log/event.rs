@@ -45,10 +45,7 @@ pub enum Field {
 impl Field {
     pub const fn is_number(self) -> bool {
         use Field::{Count, From, Generation, Hash, Limit, Ms, Node, Offset, Partition};
-        matches!(
-            self,
-            Node | From | Partition | Generation | Hash | Offset | Count | Ms | Limit
-        )
+        matches!(self, Node | From | Partition | Generation | Hash | Offset | Count | Ms | Limit)
     }
 }
 
@@ -125,8 +122,7 @@ impl Event {
 
     /// The client id, from the logging context or from the member id.
     pub fn client(&self) -> Option<&str> {
-        self.get(Field::Client)
-            .or_else(|| client_of(self.get(Field::Member)?))
+        self.get(Field::Client).or_else(|| client_of(self.get(Field::Member)?))
     }
 
     /// Identifies the process that wrote the line, among those of all files.

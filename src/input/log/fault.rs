@@ -81,10 +81,8 @@ pub(super) fn setting_in(text: &str) -> Option<&str> {
         let after = format!(
             "=(?:true|false)|['\"`]? (?:{noun}|must be|is (?:not )?(?:set|enabled|disabled))"
         );
-        Regex::new(&format!(
-            "(?-u:\\b)(?:{before}):? (?:the )?['\"`]?{name}|{name}(?:{after})"
-        ))
-        .ok()
+        Regex::new(&format!("(?-u:\\b)(?:{before}):? (?:the )?['\"`]?{name}|{name}(?:{after})"))
+            .ok()
     });
     let is_setting = |name: &&str| {
         let is_part =
@@ -93,10 +91,7 @@ pub(super) fn setting_in(text: &str) -> Option<&str> {
             && name.starts_with(char::is_lowercase)
             && !name.contains(char::is_uppercase)
             && !is_part(&["com", "io", "java", "org"], name.split('.').next())
-            && !is_part(
-                &["conf", "properties", "xml", "yaml", "yml"],
-                name.rsplit('.').next(),
-            )
+            && !is_part(&["conf", "properties", "xml", "yaml", "yml"], name.rsplit('.').next())
             && !DISCARDING.iter().any(|part| name.contains(part))
     };
     let mentions = MENTION.as_ref()?.captures_iter(text);

@@ -35,9 +35,7 @@ pub(super) fn plain(line: &str) -> Cow<'_, str> {
 
 /// An empty string is followed by punctuation or a space, and an opening quote by a word.
 fn has_doubled_quotes(line: &str) -> bool {
-    line.split("\"\"")
-        .skip(1)
-        .any(|rest| rest.starts_with(char::is_alphanumeric))
+    line.split("\"\"").skip(1).any(|rest| rest.starts_with(char::is_alphanumeric))
 }
 
 fn unescaped(text: &str) -> String {
@@ -71,9 +69,7 @@ pub(super) fn process(line: &str) -> u64 {
     let name = match (words.next(), words.next()) {
         (Some(pod), _) if pod.starts_with("[pod/") => Some(pod),
         (Some(service), Some("|")) if !service.contains(':') => Some(service),
-        _ => words
-            .take(3)
-            .find(|unit| unit.ends_with("]:") && unit.contains('[')),
+        _ => words.take(3).find(|unit| unit.ends_with("]:") && unit.contains('[')),
     };
     name.map_or(0, |name| xxh64(name.as_bytes()))
 }
@@ -105,12 +101,8 @@ const CONTEXT: &[(&[Program], &str, Field)] = {
 
 /// Adds the values of the logging context that the message itself lacks.
 pub(super) fn add_context<'a>(line: &'a str, program: Program, captures: &mut Captures<'a>) {
-    static KEYS: LazyLock<Vec<Finder<'static>>> = LazyLock::new(|| {
-        CONTEXT
-            .iter()
-            .map(|(_, key, _)| Finder::new(*key))
-            .collect()
-    });
+    static KEYS: LazyLock<Vec<Finder<'static>>> =
+        LazyLock::new(|| CONTEXT.iter().map(|(_, key, _)| Finder::new(*key)).collect());
     let is_java =
         program == Program::Java && (line.contains("[Consumer ") || line.contains("[Worker "));
     for ((programs, key, field), finder) in CONTEXT.iter().zip(&*KEYS) {
@@ -121,10 +113,7 @@ pub(super) fn add_context<'a>(line: &'a str, program: Program, captures: &mut Ca
             captures.extend(value.map(|value| (*field, value)));
         }
     }
-    if matches!(
-        program,
-        Program::Librdkafka | Program::Protocol | Program::Any
-    ) {
+    if matches!(program, Program::Librdkafka | Program::Protocol | Program::Any) {
         captures.extend(librdkafka_client(line).map(|client| (Field::Client, client)));
     }
 }
@@ -134,9 +123,7 @@ fn value_after<'a>(key: &str, text: &'a str, is_java: bool) -> Option<&'a str> {
     let text = if key.ends_with(' ') {
         (text.starts_with('"') || key != "Group ").then_some(text)?
     } else {
-        text.trim_start_matches('"')
-            .strip_prefix(['=', ':'])?
-            .trim_start()
+        text.trim_start_matches('"').strip_prefix(['=', ':'])?.trim_start()
     };
     let value = match text.chars().next()? {
         quote @ ('"' | '\'') => text.get(1..)?.split_once(quote)?.0,
@@ -156,9 +143,7 @@ fn value_after<'a>(key: &str, text: &'a str, is_java: bool) -> Option<&'a str> {
 fn librdkafka_client(line: &str) -> Option<&str> {
     let (before, _) = line.split_once("#consumer-")?;
     let client = before.rsplit(['|', ' ', '[', '"', '\'', '=']).next()?;
-    (1..=VALUE_BYTES_MAX)
-        .contains(&client.len())
-        .then_some(client)
+    (1..=VALUE_BYTES_MAX).contains(&client.len()).then_some(client)
 }
 
 /// The program that wrote a line. For a message that several use, the client's markers may tell.
@@ -186,25 +171,18 @@ pub(super) fn records(text: &str) -> impl Iterator<Item = &str> {
         [b'0'..=b'2', _, b':', ..] => text.get(..3),
         _ => None,
     };
-    let first = prefix
-        .and_then(|prefix| prefix.bytes().next())
-        .unwrap_or(b'\n');
+    let first = prefix.and_then(|prefix| prefix.bytes().next()).unwrap_or(b'\n');
     let start_at = move |at: usize| {
         let rest = text.get(at..)?;
         let (at, rest) = match rest.strip_prefix('\n') {
-            Some(line) => (
-                at + 1,
-                Some(line).filter(|line| line.starts_with(['[', '0', '1', '2']))?,
-            ),
+            Some(line) => {
+                (at + 1, Some(line).filter(|line| line.starts_with(['[', '0', '1', '2']))?)
+            }
             None => (at, rest.starts_with(prefix?).then_some(rest)?),
         };
-        let follows_digit = text
-            .get(..at)?
-            .ends_with(|mark: char| mark.is_ascii_digit() || mark == ':');
-        let head = rest
-            .get(..rest.floor_char_boundary(2 * RECORD_BYTES_MIN))?
-            .lines()
-            .next()?;
+        let follows_digit =
+            text.get(..at)?.ends_with(|mark: char| mark.is_ascii_digit() || mark == ':');
+        let head = rest.get(..rest.floor_char_boundary(2 * RECORD_BYTES_MIN))?.lines().next()?;
         let clock = head.get(..head.floor_char_boundary(24))?;
         (at >= RECORD_BYTES_MIN
             && !follows_digit
@@ -217,22 +195,16 @@ pub(super) fn records(text: &str) -> impl Iterator<Item = &str> {
         .filter_map(start_at)
         .chain([text.len()]);
     ends.filter_map(move |end| {
-        text.get(std::mem::replace(&mut start, end)..end)
-            .filter(|record| !record.is_empty())
+        text.get(std::mem::replace(&mut start, end)..end).filter(|record| !record.is_empty())
     })
 }
 
 /// The text from the Java context that is nearest before a position, or else all of it.
 pub(super) fn from_own_context(text: &str, at: usize) -> &str {
     let start = text.get(..at).and_then(|before| before.rfind("[Consumer "));
-    let is_second = |start: &usize| {
-        text.get(..*start)
-            .is_some_and(|before| before.contains("[Consumer "))
-    };
-    start
-        .filter(is_second)
-        .and_then(|start| text.get(start..))
-        .unwrap_or(text)
+    let is_second =
+        |start: &usize| text.get(..*start).is_some_and(|before| before.contains("[Consumer "));
+    start.filter(is_second).and_then(|start| text.get(start..)).unwrap_or(text)
 }
 
 pub(super) const EXCERPT_BYTES_MAX: usize = 600;
@@ -259,21 +231,13 @@ pub(super) fn excerpt(text: &str, found: Range<usize>) -> &str {
     let (before, after) = text.split_at_checked(found.start).unwrap_or(("", text));
     let keys = KEYS.iter().filter(|_| is_json);
     let message = match found.is_empty() {
-        true => keys
-            .filter_map(|key| Some(text.find(key)? + key.len()))
-            .min(),
-        false => keys
-            .filter_map(|key| Some(before.rfind(key)? + key.len()))
-            .max(),
+        true => keys.filter_map(|key| Some(text.find(key)? + key.len())).min(),
+        false => keys.filter_map(|key| Some(before.rfind(key)? + key.len())).max(),
     };
     let message = message.unwrap_or(0);
     let own_line = before.rfind('\n').map_or(0, |at| at + 1);
     let level = || Some(text.len() - Level::find(text).filter(|_| !is_json)?.1.len());
-    let end_of_match = if found.is_empty() {
-        text.len()
-    } else {
-        found.start
-    };
+    let end_of_match = if found.is_empty() { text.len() } else { found.start };
     let context = text
         .get(..end_of_match)
         .and_then(|text| text.find("[Consumer ").or_else(|| text.find("[Worker ")));
@@ -286,39 +250,23 @@ pub(super) fn excerpt(text: &str, found: Range<usize>) -> &str {
     });
     let start = context.or(level).unwrap_or(0).max(message).max(own_line);
     // Starting within a word could separate a secret from its key.
-    let start = if found.start.saturating_sub(start) > EXCERPT_BYTES_MAX / 2 {
-        found.start
-    } else {
-        start
-    };
+    let start =
+        if found.start.saturating_sub(start) > EXCERPT_BYTES_MAX / 2 { found.start } else { start };
     let rest = text.get(start..).unwrap_or(after);
     let matched = found.end.saturating_sub(start);
-    let line_end = rest
-        .get(matched..)
-        .and_then(|tail| tail.find('\n'))
-        .map_or(rest.len(), |at| matched + at);
+    let line_end =
+        rest.get(matched..).and_then(|tail| tail.find('\n')).map_or(rest.len(), |at| matched + at);
     // A part of a word, such as a URL without its `@`, would not be recognized as a secret.
     let end = match line_end > EXCERPT_BYTES_MAX {
-        true => memchr::memrchr(
-            b' ',
-            rest.as_bytes().get(..EXCERPT_BYTES_MAX).unwrap_or_default(),
-        )
-        .unwrap_or(0),
+        true => memchr::memrchr(b' ', rest.as_bytes().get(..EXCERPT_BYTES_MAX).unwrap_or_default())
+            .unwrap_or(0),
         false => line_end,
     };
     let rest = rest.get(..end).unwrap_or_default();
-    let logger = ["(org.apache.kafka.", "(kafka."]
-        .iter()
-        .find_map(|logger| rest.rfind(logger));
+    let logger = ["(org.apache.kafka.", "(kafka."].iter().find_map(|logger| rest.rfind(logger));
     let fields = || fields_start(rest, matched, context.is_some()).filter(|_| is_json);
-    let end = logger
-        .filter(|at| *at >= matched)
-        .or_else(fields)
-        .unwrap_or(rest.len());
-    rest.get(..end)
-        .unwrap_or_default()
-        .trim_start_matches([':', '"', '\'', ' '])
-        .trim_end()
+    let end = logger.filter(|at| *at >= matched).or_else(fields).unwrap_or(rest.len());
+    rest.get(..end).unwrap_or_default().trim_start_matches([':', '"', '\'', ' ']).trim_end()
 }
 
 /// Where a message ends in JSON, if what follows adds nothing. Clients other than Java's log their values as fields.
@@ -326,14 +274,7 @@ fn fields_start(text: &str, from: usize, is_java: bool) -> Option<usize> {
     let (message, fields) = text.split_at_checked(text.find('"').filter(|at| *at >= from)?)?;
     let has_more = fields.starts_with("\",\"") || fields.starts_with("\", \"");
     let lower = fields.to_ascii_lowercase();
-    let reasons = [
-        "exception",
-        "error\":",
-        "error.",
-        "error: ",
-        "\"err\":",
-        "\"stack",
-    ];
+    let reasons = ["exception", "error\":", "error.", "error: ", "\"err\":", "\"stack"];
     let has_error = reasons.iter().any(|word| lower.contains(word));
     (matches!(fields, "\"" | "\"}") || is_java && has_more && !has_error).then_some(message.len())
 }

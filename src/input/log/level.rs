@@ -26,45 +26,23 @@ pub(crate) enum Level {
 impl Level {
     /// The level, and the text after it.
     pub(super) fn find(record: &str) -> Option<(Self, &str)> {
-        let text = record
-            .split_once("textPayload")
-            .map_or(record, |(_, payload)| payload);
+        let text = record.split_once("textPayload").map_or(record, |(_, payload)| payload);
         let keyed =
             |text, keys: &[&str]| Some((keys.iter().find_map(|key| Self::after(key, text))?, text));
-        let own = || {
-            keyed(
-                text,
-                &[
-                    "level\":\"",
-                    "level\": \"",
-                    "level=",
-                    "\"level\":",
-                    "\"@l\":",
-                ],
-            )
-        };
+        let own = || keyed(text, &["level\":\"", "level\": \"", "level=", "\"level\":", "\"@l\":"]);
         let in_layout = || Self::in_layout(text);
         let logged =
-            syslog(text)
-                .or_else(|| dotnet::level(text))
-                .or_else(|| match text.starts_with('{') {
-                    true => own().or_else(in_layout),
-                    false => in_layout().or_else(own),
-                });
+            syslog(text).or_else(|| dotnet::level(text)).or_else(|| match text.starts_with('{') {
+                true => own().or_else(in_layout),
+                false => in_layout().or_else(own),
+            });
         // Log services give everything on stderr the level ERROR.
         let guessed = || {
             let cells = [",error,", ",warn,", ",\"error\",", ",\"warn\","];
             let in_column = || {
-                cells
-                    .iter()
-                    .any(|cell| record.contains(cell))
-                    .then_some((Self::Warning, record))
+                cells.iter().any(|cell| record.contains(cell)).then_some((Self::Warning, record))
             };
-            keyed(
-                record,
-                &["\"status\":\"", "\"severity\":\"", "\nseverity: "],
-            )
-            .or_else(in_column)
+            keyed(record, &["\"status\":\"", "\"severity\":\"", "\nseverity: "]).or_else(in_column)
         };
         logged
             .or_else(|| guessed().map(|(level, text)| (level.min(Self::Warning), text)))
@@ -74,10 +52,7 @@ impl Level {
     /// The level that is the value of a key. pino writes it as a number.
     fn after(key: &str, text: &str) -> Option<Self> {
         let value = text.split_once(key)?.1.trim_start_matches([' ', '"']);
-        match value
-            .split(|mark: char| !mark.is_ascii_alphanumeric())
-            .next()?
-        {
+        match value.split(|mark: char| !mark.is_ascii_alphanumeric()).next()? {
             "10" | "20" | "30" => Some(Self::Info),
             "40" => Some(Self::Warning),
             "50" | "panic" => Some(Self::Error),
@@ -136,25 +111,17 @@ pub(super) fn ends_program(text: &str) -> bool {
         // A layout may have no time, or a logger before the level.
         let after_names = r"(?:^|[0-9]:[0-9]{2}\S*\s+(?:\S+\s+){1,3})\[?FATAL[\s\]]";
         let message = r#""(?:msg|message|error)":| msg="#;
-        Regex::new(&format!(
-            r"{after_time}|{after_names}|{message}|FATA\[|crit: "
-        ))
-        .ok()
+        Regex::new(&format!(r"{after_time}|{after_names}|{message}|FATA\[|crit: ")).ok()
     });
     Level::find(text).is_some_and(|(level, _)| level == Level::Fatal)
-        && LAYOUTS
-            .as_ref()
-            .is_some_and(|layouts| layouts.is_match(text))
+        && LAYOUTS.as_ref().is_some_and(|layouts| layouts.is_match(text))
 }
 
 /// Whether the words of a line report an error, whatever its level. Fields such as `error=<nil>` and `failed=0` do not.
 pub(super) fn reports_error(text: &str) -> bool {
     static WORDS: LazyLock<Option<Regex>> = LazyLock::new(|| {
         let error = r#"(?:Exception|[Ee]rror)(?:: | [a-z]|="?[^"<n0 ]|": ?"[^"])"#;
-        Regex::new(&format!(
-            r#"{error}|[Ff]ailed(?::? [A-Za-z]|"|$)|[a-z]Exception$"#
-        ))
-        .ok()
+        Regex::new(&format!(r#"{error}|[Ff]ailed(?::? [A-Za-z]|"|$)|[a-z]Exception$"#)).ok()
     });
     WORDS.as_ref().is_some_and(|words| words.is_match(text))
 }
@@ -184,9 +151,7 @@ pub(super) fn sets_a_logger(line: &str) -> bool {
     let Some((key, value)) = line.split_once(['=', ':']) else {
         return false;
     };
-    let mut words = value
-        .split([',', '='])
-        .map(|word| word.trim_matches([' ', '"', '\'', '\r']));
+    let mut words = value.split([',', '=']).map(|word| word.trim_matches([' ', '"', '\'', '\r']));
     let key = key.trim_end_matches([' ', '"', '\'']);
     is_name(key)
         && Level::named(key).is_none()

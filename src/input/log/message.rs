@@ -45,9 +45,7 @@ impl Starts {
 
     /// Finds them only in a broker's default layout at INFO, and tells whether the record has that.
     pub fn find_in_broker_layout(&mut self, text: &str) -> bool {
-        let time = text
-            .get(..text.floor_char_boundary(BROKER_TIME_BYTES_MAX))
-            .unwrap_or_default();
+        let time = text.get(..text.floor_char_boundary(BROKER_TIME_BYTES_MAX)).unwrap_or_default();
         let end = memchr::memchr(b']', time.as_bytes()).filter(|_| time.starts_with("[2"));
         let message = end.and_then(|end| text.get(end..)?.strip_prefix("] INFO "));
         self.all.clear();
@@ -61,15 +59,7 @@ impl Starts {
     fn resume_after_words(&mut self, text: &str) {
         /// Kafka's loggers, a dash between fields, and a value in a Python dictionary.
         static SEPARATORS: LazyLock<[Finder<'static>; 6]> = LazyLock::new(|| {
-            [
-                "kafka.",
-                "o.a.k.",
-                "o.s.k.",
-                "ConsumerCoordinator ",
-                " - ",
-                "': '",
-            ]
-            .map(Finder::new)
+            ["kafka.", "o.a.k.", "o.s.k.", "ConsumerCoordinator ", " - ", "': '"].map(Finder::new)
         });
         let bytes = text.as_bytes();
         let mut brackets = memchr::memchr_iter(b'[', bytes);
@@ -77,9 +67,7 @@ impl Starts {
             self.walk(text, at, true, Some(0));
             return;
         }
-        let layout = text
-            .get(..text.floor_char_boundary(LAYOUT_BYTES_MAX))
-            .unwrap_or_default();
+        let layout = text.get(..text.floor_char_boundary(LAYOUT_BYTES_MAX)).unwrap_or_default();
         for finder in &*SEPARATORS {
             for at in finder.find_iter(layout.as_bytes()) {
                 self.walk(text, at + finder.needle().len(), true, Some(0));
@@ -121,10 +109,7 @@ impl Starts {
             && *first != b'"'
             && at - from < LAYOUT_BYTES_MAX
         {
-            if matches!(
-                first,
-                b' ' | b'\t' | b'\n' | b'|' | b',' | b';' | b'\'' | b']'
-            ) {
+            if matches!(first, b' ' | b'\t' | b'\n' | b'|' | b',' | b';' | b'\'' | b']') {
                 at += 1;
                 continue;
             }
@@ -199,19 +184,13 @@ fn token_length(rest: &[u8]) -> usize {
         let field = rest.get(at..rest.len().min(at + LAYOUT_BYTES_MAX / 2));
         let field = field.unwrap_or_default();
         let end = memchr::memchr2(closing, b'"', field);
-        return at
-            + 1
-            + end
-                .filter(|end| field.get(*end) == Some(&closing))
-                .unwrap_or(0);
+        return at + 1 + end.filter(|end| field.get(*end) == Some(&closing)).unwrap_or(0);
     }
     at.max(1)
 }
 
 fn level_in(token: &[u8]) -> Option<Level> {
-    let word = token
-        .strip_prefix(b"[")
-        .and_then(|own| own.strip_suffix(b"]"));
+    let word = token.strip_prefix(b"[").and_then(|own| own.strip_suffix(b"]"));
     let word = word.map_or(token, <[u8]>::trim_ascii);
     let word = Some(word)
         .filter(|word| word.len() <= 8 && word.first().is_some_and(u8::is_ascii_uppercase))?;
@@ -237,9 +216,7 @@ fn is_context(token: &[u8]) -> bool {
         [b'W', ..] => &[b"WorkerSinkTask{"],
         _ => &[],
     };
-    contexts
-        .iter()
-        .any(|context| token.get(1) == context.get(1) && token.starts_with(context))
+    contexts.iter().any(|context| token.get(1) == context.get(1) && token.starts_with(context))
 }
 
 fn is_logger(token: &[u8]) -> bool {
@@ -256,10 +233,7 @@ fn is_plain_word(token: &[u8], after: &[u8]) -> bool {
     let word = token.strip_suffix(b".").unwrap_or(token);
     matches!(word, [first, rest @ ..] if first.is_ascii_alphabetic() && rest.iter().all(u8::is_ascii_lowercase))
         && matches!(after, [b' ', ..] | [b':' | b',', b' ', ..])
-        && !matches!(
-            after,
-            [b' ', b'[', ..] | [b' ', b'-' | b'|' | b':', b' ', ..]
-        )
+        && !matches!(after, [b' ', b'[', ..] | [b' ', b'-' | b'|' | b':', b' ', ..])
 }
 
 /// Whether only a layout follows: a logger, a field, or the end of a string or a line.

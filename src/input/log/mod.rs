@@ -68,9 +68,7 @@ pub fn is_diagnosable(text: &str) -> bool {
     scanner.push(start.unwrap_or_default(), &mut store);
     let counts = scanner.finish(&mut store);
     // The admin tools print their own warnings among their tables.
-    let is_unknown = store
-        .events()
-        .all(|(event, _)| event.pattern.program == Program::Other);
+    let is_unknown = store.events().all(|(event, _)| event.pattern.program == Program::Other);
     let has_settings = || super::settings::read(text, "", false).is_recognized();
     counts.settings > 0
         || (counts.events > 0 && !(is_unknown && crate::tables::is_table(text)))

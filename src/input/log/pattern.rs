@@ -157,12 +157,7 @@ impl Pattern {
             .iter()
             .copied()
             .chain([(Program::Any, error.name)])
-            .chain(
-                error
-                    .spellings
-                    .iter()
-                    .map(|text| (Program::Any, text.as_str())),
-            );
+            .chain(error.spellings.iter().map(|text| (Program::Any, text.as_str())));
         wordings.map(move |(program, text)| Self {
             error: Some(error),
             is_consumer_protocol: error.is_of_consumer_protocol(),
@@ -209,11 +204,7 @@ impl Pattern {
                     && before
                         .ends_with(|mark: char| mark.is_ascii_alphanumeric() || "_-".contains(mark))
         };
-        (!is_part && !is_identifier).then_some(Found {
-            pattern: self,
-            captures,
-            range,
-        })
+        (!is_part && !is_identifier).then_some(Found { pattern: self, captures, range })
     }
 
     /// Whether the word around a match spells another error, as `NoReassignmentInProgress` does.
@@ -260,19 +251,10 @@ impl Pattern {
 
     pub(super) fn anchor(&self) -> &'static str {
         // These are short, but rarer than the logging context beside them.
-        let level = self
-            .template
-            .words()
-            .find(|word| ["WARN", "ERROR", "|FATAL|"].contains(word));
+        let level = self.template.words().find(|word| ["WARN", "ERROR", "|FATAL|"].contains(word));
         let anchor = level.or_else(|| self.template.anchor()).unwrap_or_default();
-        let most = if self.error.is_some() {
-            ANCHOR_BYTES_MAX / 2
-        } else {
-            ANCHOR_BYTES_MAX
-        };
-        anchor
-            .get(anchor.len().saturating_sub(most)..)
-            .unwrap_or(anchor)
+        let most = if self.error.is_some() { ANCHOR_BYTES_MAX / 2 } else { ANCHOR_BYTES_MAX };
+        anchor.get(anchor.len().saturating_sub(most)..).unwrap_or(anchor)
     }
 }
 

@@ -28,11 +28,7 @@ pub(super) struct Found<'a> {
 
 impl From<Fallback> for Found<'_> {
     fn from(fallback: Fallback) -> Self {
-        Self {
-            pattern: fallback.pattern(),
-            captures: Vec::new(),
-            range: 0..0,
-        }
+        Self { pattern: fallback.pattern(), captures: Vec::new(), range: 0..0 }
     }
 }
 
@@ -91,12 +87,10 @@ impl Reader {
         text: &'a str,
         wants: fn(&Pattern) -> bool,
     ) -> impl Iterator<Item = Found<'a>> {
-        self.candidates
-            .matches(text, wants)
-            .filter(move |Found { pattern, .. }| {
-                let is_above = || self.candidates.level(text) > Some(pattern.level);
-                self.is_by_writer_of(pattern, text) && !(pattern.signal.is_quiet() && is_above())
-            })
+        self.candidates.matches(text, wants).filter(move |Found { pattern, .. }| {
+            let is_above = || self.candidates.level(text) > Some(pattern.level);
+            self.is_by_writer_of(pattern, text) && !(pattern.signal.is_quiet() && is_above())
+        })
     }
 
     fn is_by_writer_of(&self, pattern: &Pattern, text: &str) -> bool {
@@ -116,9 +110,7 @@ impl Reader {
 
     /// The class of a line that shows nothing else, if it is normal at this level.
     pub fn quiet_class(&self, text: &str) -> Option<Signal> {
-        let found = self
-            .matches(text, |pattern| pattern.signal.is_quiet())
-            .next();
+        let found = self.matches(text, |pattern| pattern.signal.is_quiet()).next();
         found.map(|found| found.pattern.signal).or_else(|| {
             (self.candidates.level(text) <= Some(Level::Info) && has_no_message(text))
                 .then_some(Signal::Normal)
@@ -147,13 +139,7 @@ impl Reader {
             true => self.quiet_class(source.text),
             false => None,
         };
-        let record = Record {
-            source,
-            level,
-            shown,
-            client,
-            quiet,
-        };
+        let record = Record { source, level, shown, client, quiet };
         let trace = self.follow_trace(record, found.is_some());
         match found {
             Some(found) if is_unrelated(&found) => self.read_unrelated(record, &found),
@@ -174,8 +160,7 @@ impl Reader {
         let first_line = head.or_else(|| text.lines().next()).unwrap_or_default();
         let is_by_application =
             is_logged && ClientLibrary::of_line(&without_threads(first_line)).is_none();
-        self.traces
-            .follow(text, line, is_handled, level, is_by_application)
+        self.traces.follow(text, line, is_handled, level, is_by_application)
     }
 
     /// A known message is an error after all if it ends a thread or the program, or a client logs a normal one as an error.
@@ -206,12 +191,7 @@ impl Reader {
 
     /// Without a pattern, only a client's warning, an error that involves Kafka or consuming, and a stack trace are for the rules.
     fn read_unknown(&mut self, record: Record<'_>, trace: Option<(u64, String)>) -> Option<Event> {
-        let Record {
-            source,
-            level,
-            client,
-            ..
-        } = record;
+        let Record { source, level, client, .. } = record;
         match level {
             Some(Level::Warning | Level::Error) if record.quiet.is_some() => {
                 self.traces.settle();
@@ -236,11 +216,7 @@ impl Reader {
             _ => {}
         }
         if let Some((line, text)) = trace.filter(|_| !is_brokers_own(source.head)) {
-            let start = Source {
-                text: &text,
-                line,
-                ..source
-            };
+            let start = Source { text: &text, line, ..source };
             return Some(self.event(start, &Fallback::Exception.into(), client));
         }
         if self.has_failed && starts_trace(source.text) && Fault::shown_in(source.text).is_some() {
@@ -292,22 +268,13 @@ impl Reader {
             self.traces.settle();
         }
         // A line without a pattern is the application's own on whichever thread.
-        let library = if found.range.is_empty() {
-            record.client
-        } else {
-            record.shown
-        };
+        let library = if found.range.is_empty() { record.client } else { record.shown };
         self.event(record.source, found, library)
     }
 
     /// The event of a line that is only counted, unless it is known as normal or shows nothing.
     fn counted(&mut self, record: Record<'_>) -> Option<Event> {
-        let Record {
-            source,
-            level,
-            client,
-            ..
-        } = record;
+        let Record { source, level, client, .. } = record;
         let text = source.text;
         let is_kafka = is_of_kafka(text, self.candidates.writers(), level);
         let fallback = match record.quiet {
@@ -329,14 +296,11 @@ impl Reader {
     }
 
     fn is_transient(&self, text: &str) -> bool {
-        self.matches(text, |pattern| pattern.signal == Signal::Transient)
-            .next()
-            .is_some()
+        self.matches(text, |pattern| pattern.signal == Signal::Transient).next().is_some()
     }
 
     fn names_leader_change(&self, text: &str) -> bool {
-        self.error_in(text)
-            .is_some_and(|error| error.pattern.signal == Signal::LeaderChange)
+        self.error_in(text).is_some_and(|error| error.pattern.signal == Signal::LeaderChange)
     }
 
     /// A producer or an admin client quotes the same errors, but they are not about a group.
@@ -347,9 +311,7 @@ impl Reader {
         quiet: Option<Signal>,
     ) -> Option<Found<'a>> {
         let level = self.candidates.level(text);
-        let error = self
-            .error_in(text)
-            .filter(|_| found.pattern.program != Program::Kafka);
+        let error = self.error_in(text).filter(|_| found.pattern.program != Program::Kafka);
         let fallback = match (error.as_ref().map(|error| error.pattern.signal), level) {
             (Some(Signal::ProducerFenced), _) => return error,
             (Some(Signal::LeaderChange), _) => return None,
@@ -359,16 +321,11 @@ impl Reader {
             (_, Some(Level::Error)) => Fallback::Error,
             _ => return None,
         };
-        Some(Found {
-            range: found.range.clone(),
-            ..fallback.into()
-        })
+        Some(Found { range: found.range.clone(), ..fallback.into() })
     }
 
     fn error_in<'a>(&self, text: &'a str) -> Option<Found<'a>> {
-        self.candidates
-            .matches(text, |pattern| pattern.error.is_some())
-            .next()
+        self.candidates.matches(text, |pattern| pattern.error.is_some()).next()
     }
 
     fn event(
@@ -399,10 +356,7 @@ impl Reader {
                 None => signal,
             };
         }
-        let has_list = matches!(
-            pattern.kind,
-            Some(Kind::Assignment | Kind::Gain | Kind::Loss)
-        );
+        let has_list = matches!(pattern.kind, Some(Kind::Assignment | Kind::Gain | Kind::Loss));
         let message = text.get(found.range.start..).filter(|_| has_list);
         let list = message.and_then(|text| assignment::listed(program, text, found.range.len()));
         captures.extend(list.as_deref().map(|list| (Field::Partitions, list)));
@@ -436,10 +390,7 @@ impl Reader {
             client: client.or_else(|| ClientLibrary::of_program(program)),
             error: pattern.error.or_else(|| self.error_in(text)?.pattern.error),
             fault,
-            is_fatal: self
-                .matches(text, |own| own.signal == Signal::GaveUp)
-                .next()
-                .is_some(),
+            is_fatal: self.matches(text, |own| own.signal == Signal::GaveUp).next().is_some(),
             is_quotation: is_quotation(found, text, &self.candidates),
             file: self.file,
             line,
@@ -462,12 +413,8 @@ impl Reader {
 
 /// The field `epoch` of a line of kaas, in text or in JSON.
 fn epoch_in(text: &str) -> Option<&str> {
-    let (_, rest) = text
-        .split_once(" epoch=")
-        .or_else(|| text.split_once("\"epoch\":"))?;
-    rest.trim_start()
-        .split(|mark: char| !mark.is_ascii_digit())
-        .next()
+    let (_, rest) = text.split_once(" epoch=").or_else(|| text.split_once("\"epoch\":"))?;
+    rest.trim_start().split(|mark: char| !mark.is_ascii_digit()).next()
 }
 
 /// Some releases of kafka-go quote the group id, and old brokers end a reason with the member id.
@@ -475,8 +422,6 @@ fn unquoted(field: Field, value: &str) -> &str {
     if field == Field::Member && !value.contains('(') {
         return value.strip_suffix(')').unwrap_or(value);
     }
-    let inner = value
-        .strip_prefix('"')
-        .and_then(|value| value.strip_suffix('"'));
+    let inner = value.strip_prefix('"').and_then(|value| value.strip_suffix('"'));
     inner.filter(|_| field == Field::Group).unwrap_or(value)
 }

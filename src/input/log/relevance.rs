@@ -48,9 +48,7 @@ pub(super) fn is_relevant(
 /// Whether an application that logs this wording of an error can only mean Kafka's.
 fn is_distinctive(pattern: &Pattern) -> bool {
     pattern.program == Program::Protocol
-        || pattern
-            .error
-            .is_some_and(|error| !error.spellings.is_empty())
+        || pattern.error.is_some_and(|error| !error.spellings.is_empty())
 }
 
 /// Whether an application's INFO line only quotes a client's message, or lists an error among others.
@@ -67,9 +65,8 @@ pub(super) fn is_quotation(found: &Found<'_>, text: &str, candidates: &Candidate
     let Some(error) = found.pattern.error else {
         return follows_opening_quote(text, found.range.start);
     };
-    let mut others = candidates.matches(text, |own| {
-        own.error.is_some_and(|other| other.code != error.code)
-    });
+    let mut others =
+        candidates.matches(text, |own| own.error.is_some_and(|other| other.code != error.code));
     list_around(text, found.range.start)
         .is_some_and(|list| others.any(|other| list.contains(&other.range.start)))
 }
@@ -77,9 +74,7 @@ pub(super) fn is_quotation(found: &Found<'_>, text: &str, candidates: &Candidate
 /// Whether a quotation starts at a position within a sentence that reports no failure.
 fn follows_opening_quote(text: &str, at: usize) -> bool {
     let before = text.get(..at).unwrap_or_default();
-    let sentence = before
-        .strip_suffix(['"', '\''])
-        .and_then(|rest| rest.strip_suffix(' '));
+    let sentence = before.strip_suffix(['"', '\'']).and_then(|rest| rest.strip_suffix(' '));
     sentence.is_some_and(|words| {
         words.ends_with(char::is_lowercase)
             && !["error", "failed"].iter().any(|word| words.ends_with(word))
@@ -94,10 +89,7 @@ fn list_around(text: &str, at: usize) -> Option<Range<usize>> {
         let mut marks = name.trim_matches([' ', '"', '\'']).chars();
         marks.all(|mark| mark.is_ascii_alphanumeric() || "_.".contains(mark))
     };
-    text.get(list.clone())?
-        .split(',')
-        .all(is_name)
-        .then_some(list)
+    text.get(list.clone())?.split(',').all(is_name).then_some(list)
 }
 
 /// Whether a message says that all is well. An error may quote one.
@@ -119,12 +111,8 @@ pub(super) const fn is_normal(pattern: &Pattern) -> bool {
 
 /// These errors only ask a client to join again, and kafkajs logs them at ERROR. They should end no program.
 pub(super) fn is_fatal_rejoin(pattern: &Pattern, text: &str) -> bool {
-    matches!(
-        pattern.signal,
-        Signal::RebalanceInProgress | Signal::MemberIdRequired
-    ) && ["FATAL", "CRITICAL", "Unexpected error"]
-        .iter()
-        .any(|word| text.contains(word))
+    matches!(pattern.signal, Signal::RebalanceInProgress | Signal::MemberIdRequired)
+        && ["FATAL", "CRITICAL", "Unexpected error"].iter().any(|word| text.contains(word))
 }
 
 /// Whether a record is about a broker's work other than coordinating groups.

@@ -145,10 +145,7 @@ impl Scanner {
             self.is_streaming = true;
             self.counts.lines += 1;
             bytes = bytes.get(self.partial.len() - held..).unwrap_or_default();
-            self.export.feed(
-                without_mark(&mem::take(&mut self.partial)),
-                self.counts.lines,
-            );
+            self.export.feed(without_mark(&mem::take(&mut self.partial)), self.counts.lines);
         }
         self.export.feed(bytes, self.counts.lines);
         self.read_export(store);
@@ -297,9 +294,7 @@ impl Scanner {
             let is_known = known.is_some_and(|pattern| std::ptr::eq(pattern, found.pattern));
             // A value at the end of a message would swallow the first word of any next line.
             let is_cut = separator.is_empty() && self.wrapped.is_cut_at_column();
-            let has_context = text
-                .get(..wrap)
-                .is_some_and(|head| head.contains("[Consumer "));
+            let has_context = text.get(..wrap).is_some_and(|head| head.contains("[Consumer "));
             let is_spanning = found.range.end > wrap && (found.range.start < wrap || has_context);
             let is_plausible =
                 is_cut || (!is_known && (found.range.start < wrap || !separator.is_empty()));
@@ -307,11 +302,7 @@ impl Scanner {
                 && is_plausible
                 && !(known.is_some() && found.range.start >= wrap && is_normal(found.pattern))
             {
-                let event = self.reader.read(Source {
-                    text: &text,
-                    line,
-                    head: None,
-                });
+                let event = self.reader.read(Source { text: &text, line, head: None });
                 if let Some(event) = event.filter(|event| event.signal().is_for_rules()) {
                     self.pending.take_if(|pending| pending.line == line);
                     self.add(event, store);
@@ -349,10 +340,7 @@ impl Scanner {
         }
         // Resets that keep repeating are not normal.
         if event.signal() == Signal::PositionReset {
-            store.tallies.add(Event {
-                signal: Signal::Occasional,
-                ..event.clone()
-            });
+            store.tallies.add(Event { signal: Signal::Occasional, ..event.clone() });
         }
         if event.signal() != Signal::DeletedOnRequest {
             return store.add(event);

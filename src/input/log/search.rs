@@ -45,10 +45,7 @@ static BY_START: LazyLock<Vec<Vec<Opening>>> = LazyLock::new(|| {
     let mut openings = BTreeMap::<_, Vec<_>>::new();
     for (index, pattern) in patterns().iter().enumerate() {
         if pattern.position != Position::Anywhere || pattern.program == Program::Kafka {
-            openings
-                .entry(pattern.template.start())
-                .or_default()
-                .push(index);
+            openings.entry(pattern.template.start()).or_default().push(index);
         }
     }
     let mut lists = vec![Vec::new(); 1 << 12];
@@ -73,16 +70,11 @@ const OPENING_BYTES: usize = 12;
 /// opening of another pattern. The anchors of levels, writers, frameworks, stack traces and settings follow.
 static ANYWHERE: LazyLock<(Vec<Option<usize>>, Option<DFA>)> = LazyLock::new(|| {
     // A normal message matters only in a line that shows its writer.
-    let all = patterns()
-        .iter()
-        .enumerate()
-        .filter(|(_, own)| !own.signal.is_quiet());
-    let own = all.map(
-        |(index, pattern)| match (pattern.position, pattern.template.start()) {
-            (Position::Anywhere, _) => (Some(index), pattern.anchor()),
-            (_, start) => (None, start.get(..OPENING_BYTES).unwrap_or(start)),
-        },
-    );
+    let all = patterns().iter().enumerate().filter(|(_, own)| !own.signal.is_quiet());
+    let own = all.map(|(index, pattern)| match (pattern.position, pattern.template.start()) {
+        (Position::Anywhere, _) => (Some(index), pattern.anchor()),
+        (_, start) => (None, start.get(..OPENING_BYTES).unwrap_or(start)),
+    });
     let (indexes, anchors): (Vec<_>, Vec<_>) = BTreeSet::from_iter(own).into_iter().unzip();
     let anchors = anchors
         .into_iter()
@@ -91,9 +83,7 @@ static ANYWHERE: LazyLock<(Vec<Option<usize>>, Option<DFA>)> = LazyLock::new(|| 
         .chain(OFFSET_KEEPERS.map(|(marker, _)| marker))
         .chain(trace::anchors())
         .map(str::to_owned);
-    let dfa = DFA::builder()
-        .prefilter(false)
-        .build(anchors.chain(dump::anchors()));
+    let dfa = DFA::builder().prefilter(false).build(anchors.chain(dump::anchors()));
     (indexes, dfa.ok())
 });
 
@@ -133,9 +123,7 @@ impl Candidates {
             self.starts.find(text);
             self.find_at_starts(text);
         }
-        let keeper = self
-            .marks_from(KEEPERS_START)
-            .find(|index| *index < OFFSET_KEEPERS.len());
+        let keeper = self.marks_from(KEEPERS_START).find(|index| *index < OFFSET_KEEPERS.len());
         self.keeper = self.keeper.into_iter().chain(keeper).min();
         !(self.patterns.is_empty() && self.marks.is_empty())
     }
@@ -152,10 +140,7 @@ impl Candidates {
                 break;
             }
             let rest = text.as_bytes().get(start.at..).unwrap_or_default();
-            let openings = bucket(rest)
-                .and_then(|at| lists.get(at))
-                .into_iter()
-                .flatten();
+            let openings = bucket(rest).and_then(|at| lists.get(at)).into_iter().flatten();
             // Related messages differ at their end, which rules most of them out at once.
             let is_opening =
                 |words: &[u8]| rest.get(words.len() - 1) == words.last() && rest.starts_with(words);
@@ -163,12 +148,8 @@ impl Candidates {
                 !start.follows_name || all.get(**index).is_some_and(Pattern::may_follow_name)
             };
             for (_, indexes) in openings.filter(|(words, _)| is_opening(words.as_bytes())) {
-                self.patterns.extend(
-                    indexes
-                        .iter()
-                        .filter(fits)
-                        .map(|index| (*index, Some(start.at))),
-                );
+                self.patterns
+                    .extend(indexes.iter().filter(fits).map(|index| (*index, Some(start.at))));
             }
         }
         self.patterns.sort_unstable();
@@ -184,9 +165,7 @@ impl Candidates {
         }
         let first = self.patterns.iter().find_map(|(index, start)| {
             let pattern = patterns().get(*index)?;
-            pattern
-                .find(text, *start)
-                .map(|_| (pattern, (*index, *start)))
+            pattern.find(text, *start).map(|_| (pattern, (*index, *start)))
         });
         let (pattern, candidate) = first.filter(|(pattern, _)| {
             pattern.is_normal_at_broker()
@@ -240,9 +219,7 @@ impl Candidates {
 
     /// The level, with [`Level::Fatal`] as an error.
     pub fn level(&self, text: &str) -> Option<Level> {
-        *self
-            .level
-            .get_or_init(|| Some(Level::find(text)?.0.min(Level::Error)))
+        *self.level.get_or_init(|| Some(Level::find(text)?.0.min(Level::Error)))
     }
 
     /// The library that the text shows, and the same if it also wrote it. An application logs on its threads too.
@@ -258,13 +235,11 @@ impl Candidates {
     }
 
     pub fn has_settings(&self) -> bool {
-        self.marks_from(TRACES_START)
-            .any(|index| index >= trace::anchors().count())
+        self.marks_from(TRACES_START).any(|index| index >= trace::anchors().count())
     }
 
     pub fn has_trace(&self) -> bool {
-        self.marks_from(TRACES_START)
-            .any(|index| index < trace::anchors().count())
+        self.marks_from(TRACES_START).any(|index| index < trace::anchors().count())
     }
 
     /// Whether a line has a word such as `error`, which need not be its level.
@@ -274,13 +249,10 @@ impl Candidates {
 
     /// The indexes among [`writers::anchors`].
     pub fn writers(&self) -> impl Iterator<Item = usize> {
-        self.marks_from(level::ANCHORS.len())
-            .filter(|index| *index < writers::ANCHOR_COUNT)
+        self.marks_from(level::ANCHORS.len()).filter(|index| *index < writers::ANCHOR_COUNT)
     }
 
     fn marks_from(&self, start: usize) -> impl Iterator<Item = usize> {
-        self.marks
-            .iter()
-            .filter_map(move |index| index.checked_sub(start))
+        self.marks.iter().filter_map(move |index| index.checked_sub(start))
     }
 }

@@ -215,10 +215,7 @@ impl Signal {
 
     /// Whether its exception may say why a record has failed.
     pub(super) const fn may_be_of_record(self) -> bool {
-        matches!(
-            self,
-            Self::RecordFailed | Self::Undeserializable | Self::GaveUp
-        )
+        matches!(self, Self::RecordFailed | Self::Undeserializable | Self::GaveUp)
     }
 
     /// Whether the consumer is no longer a member after it.

@@ -32,11 +32,7 @@ pub struct Store {
     excerpt_bytes: usize,
 }
 
-type SettingsKey = (
-    u32,
-    BTreeMap<Setting, String>,
-    BTreeMap<Setting, UnresolvedReason>,
-);
+type SettingsKey = (u32, BTreeMap<Setting, String>, BTreeMap<Setting, UnresolvedReason>);
 
 #[derive(Clone, Default)]
 struct Series {
@@ -63,22 +59,12 @@ impl Default for Store {
 impl Store {
     /// Each event with the number of lines that it stands for.
     pub fn events(&self) -> impl Iterator<Item = (&Event, u64)> {
-        self.groups
-            .values()
-            .flat_map(BTreeMap::values)
-            .flat_map(|series| {
-                let events = series.first.iter().chain(&series.last).enumerate();
-                events.map(|(index, event)| {
-                    (
-                        event,
-                        if index == series.first.len() {
-                            series.dropped + 1
-                        } else {
-                            1
-                        },
-                    )
-                })
+        self.groups.values().flat_map(BTreeMap::values).flat_map(|series| {
+            let events = series.first.iter().chain(&series.last).enumerate();
+            events.map(|(index, event)| {
+                (event, if index == series.first.len() { series.dropped + 1 } else { 1 })
             })
+        })
     }
 
     /// The lines of Kafka's clients and coordinators that are not known to be normal, by template.
@@ -88,16 +74,12 @@ impl Store {
 
     /// Those of them that would be normal if they did not keep repeating.
     pub fn lasting_lines(&self) -> impl Iterator<Item = &Tally> {
-        self.tallies
-            .of(Signal::Occasional)
-            .filter(|tally| tally.is_lasting)
+        self.tallies.of(Signal::Occasional).filter(|tally| tally.is_lasting)
     }
 
     /// The lines that are normal unless they keep repeating, and did not.
     pub fn passing_lines(&self) -> impl Iterator<Item = &Tally> {
-        self.tallies
-            .of(Signal::Occasional)
-            .filter(|tally| !tally.is_lasting)
+        self.tallies.of(Signal::Occasional).filter(|tally| !tally.is_lasting)
     }
 
     /// The trouble that other parts of the program log, by template.
@@ -111,11 +93,7 @@ impl Store {
 
     /// The number of dropped events that a rule could have used.
     pub fn dropped(&self) -> u64 {
-        let needed = self
-            .groups
-            .values()
-            .flatten()
-            .filter(|(signal, _)| !signal.is_expendable());
+        let needed = self.groups.values().flatten().filter(|(signal, _)| !signal.is_expendable());
         needed.map(|(_, series)| series.dropped).sum()
     }
 
@@ -143,11 +121,7 @@ impl Store {
         let series = group.entry(event.signal()).or_default();
         let is_rare =
             series.first.len() < FIRST_EXCERPTS.min(self.kept) && !event.signal().is_expendable();
-        let room = if is_rare {
-            EXCERPT_BYTES_MAX
-        } else {
-            EXCERPT_BYTES_MAX / 2
-        };
+        let room = if is_rare { EXCERPT_BYTES_MAX } else { EXCERPT_BYTES_MAX / 2 };
         event.excerpt.take_if(|_| self.excerpt_bytes >= room);
         self.excerpt_bytes += event.excerpt.as_deref().map_or(0, str::len);
         self.bytes += event.size();
@@ -165,11 +139,7 @@ impl Store {
         if settings.lines.keys().all(|key| *key == Setting::Client) {
             return;
         }
-        let key = (
-            settings.file,
-            settings.values.clone(),
-            settings.unresolved.clone(),
-        );
+        let key = (settings.file, settings.values.clone(), settings.unresolved.clone());
         if self.settings.len() < SETTINGS_MAX {
             self.settings.entry(key).or_insert(settings);
         } else if !self.settings.contains_key(&key) {

@@ -40,9 +40,7 @@ impl Structured {
         let is_of_client = text.contains("\"kafkajs\"") || text.contains("\"msg\":");
         let has_values = is_of_client && text.split('"').any(|word| KEYS.contains(&word));
         let mut record = has_values.then(Self::default)?;
-        let line = record
-            .find_in_text(line)
-            .or_else(|| record.find_unescaped(text))?;
+        let line = record.find_in_text(line).or_else(|| record.find_unescaped(text))?;
         record.reordered = (!record.is_in_order).then(|| plain(&line).into_owned());
         Some(record)
     }
@@ -75,12 +73,9 @@ impl Structured {
             Value::Array(items) => items.iter_mut().find_map(|item| self.find(item)),
             Value::Object(fields) if fields.contains_key("msg") => self.read(fields),
             Value::Object(fields) => {
-                let mut inner = fields
-                    .iter_mut()
-                    .filter(|(key, _)| ENVELOPES.contains(&key.as_str()));
-                inner
-                    .find_map(|(_, field)| self.find(field))
-                    .or_else(|| self.read(fields))
+                let mut inner =
+                    fields.iter_mut().filter(|(key, _)| ENVELOPES.contains(&key.as_str()));
+                inner.find_map(|(_, field)| self.find(field)).or_else(|| self.read(fields))
             }
             _ => None,
         }

@@ -150,8 +150,5 @@ fn value_at<'a>(text: &'a str, field: Field, next: Option<&Part>) -> Option<&'a 
 /// The name at the start of a text, without the punctuation after it.
 pub(crate) fn token(text: &str) -> &str {
     let mut words = text.split([' ', '\t', '\n', '\r', ',', ';', '"', '\'', ')', ']', '}']);
-    words
-        .next()
-        .unwrap_or_default()
-        .trim_end_matches(['.', ':'])
+    words.next().unwrap_or_default().trim_end_matches(['.', ':'])
 }

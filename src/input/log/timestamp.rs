@@ -24,11 +24,7 @@ impl Timestamp {
     pub(crate) fn find(line: &str) -> Option<Self> {
         // Google Cloud's CSV has the time of receipt first, and that of the record in the last column.
         let is_cloud_row = line.ends_with('Z') && line.contains(",projects/");
-        let line = line
-            .rsplit(',')
-            .next()
-            .filter(|_| is_cloud_row)
-            .unwrap_or(line);
+        let line = line.rsplit(',').next().filter(|_| is_cloud_row).unwrap_or(line);
         let mut undated = None;
         for colon in memchr::memchr_iter(b':', line.as_bytes()) {
             let parts = colon
@@ -52,20 +48,13 @@ impl Timestamp {
                     ..Self::dated(midnight + ms - offset.unwrap_or(0))
                 });
             }
-            undated = undated.or(Some(Self {
-                has_date: false,
-                ..Self::dated(ms)
-            }));
+            undated = undated.or(Some(Self { has_date: false, ..Self::dated(ms) }));
         }
         unix_time(line).map(Self::dated).or(undated)
     }
 
     pub const fn dated(ms: i64) -> Self {
-        Self {
-            ms,
-            has_date: true,
-            has_ambiguous_zone: false,
-        }
+        Self { ms, has_date: true, has_ambiguous_zone: false }
     }
 }
 
@@ -91,10 +80,7 @@ fn digits(text: &str, count: usize) -> Option<(i64, &str)> {
 fn fraction(text: &str) -> (i64, &str) {
     let scaled = |(count, scale)| Some(digits(text, count)?.0 * scale);
     let ms = [(3, 1), (2, 10), (1, 100)].into_iter().find_map(scaled);
-    (
-        ms.unwrap_or(0),
-        text.trim_start_matches(|digit: char| digit.is_ascii_digit()),
-    )
+    (ms.unwrap_or(0), text.trim_start_matches(|digit: char| digit.is_ascii_digit()))
 }
 
 fn time_of_day(text: &str) -> Option<(i64, &str)> {
@@ -123,10 +109,8 @@ fn zone_offset(text: &str) -> Option<i64> {
 }
 
 fn zone_name(text: &str) -> &str {
-    let mut words = text
-        .strip_prefix(' ')
-        .unwrap_or(text)
-        .split(|mark: char| !mark.is_ascii_alphabetic());
+    let mut words =
+        text.strip_prefix(' ').unwrap_or(text).split(|mark: char| !mark.is_ascii_alphabetic());
     words.next().unwrap_or_default()
 }
 
@@ -157,12 +141,9 @@ fn named_zone(text: &str) -> Option<i64> {
 
 /// Whether the date at the end of the text says when a log service received the record.
 fn is_receipt(text: &str) -> bool {
-    let key = text
-        .get(text.floor_char_boundary(text.len().saturating_sub(34))..)
-        .unwrap_or_default();
-    ["receiveTime", "ingest"]
-        .iter()
-        .any(|word| key.contains(word))
+    let key =
+        text.get(text.floor_char_boundary(text.len().saturating_sub(34))..).unwrap_or_default();
+    ["receiveTime", "ingest"].iter().any(|word| key.contains(word))
 }
 
 /// `2026-03-09` and one separator, at the end of the text.
@@ -177,9 +158,7 @@ fn numeric_date(text: &str) -> Option<Date> {
 /// The number of a month with an English name of three letters.
 pub(crate) fn month(name: &str) -> Option<u8> {
     let names = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split(' ');
-    names
-        .zip(1..)
-        .find_map(|(own, number)| (own == name).then_some(number))
+    names.zip(1..).find_map(|(own, number)| (own == name).then_some(number))
 }
 
 /// Kibana's `Mar 9, 2026 @` or log4j's `09 Mar 2026`, at the end of the text.
@@ -195,28 +174,14 @@ fn named_date(text: &str) -> Option<Date> {
 
 /// Seconds or a finer unit since 1970: in librdkafka's prefix, a JSON field or the first column.
 fn unix_time(line: &str) -> Option<i64> {
-    const KEYS: [&str; 7] = [
-        "|",
-        "timeMillis\"",
-        "epochSecond\"",
-        "timestamp\"",
-        "TIMESTAMP\"",
-        "\"time\"",
-        "\"ts\"",
-    ];
+    const KEYS: [&str; 7] =
+        ["|", "timeMillis\"", "epochSecond\"", "timestamp\"", "TIMESTAMP\"", "\"time\"", "\"ts\""];
     let values = KEYS.iter().flat_map(|key| line.split(key).skip(1).take(3));
     // CloudWatch's text output has the time in the last column.
-    let last_column = line
-        .starts_with("EVENTS\t")
-        .then(|| line.rsplit('\t').next())
-        .flatten();
-    last_column
-        .into_iter()
-        .chain([line])
-        .chain(values)
-        .find_map(|value| {
-            let (seconds, rest) = digits(value.trim_start_matches([':', ' ', '"', '[']), 10)?;
-            let (ms, _) = fraction(rest.trim_start_matches('.'));
-            (seconds >= 1_000_000_000).then_some(seconds * 1000 + ms)
-        })
+    let last_column = line.starts_with("EVENTS\t").then(|| line.rsplit('\t').next()).flatten();
+    last_column.into_iter().chain([line]).chain(values).find_map(|value| {
+        let (seconds, rest) = digits(value.trim_start_matches([':', ' ', '"', '[']), 10)?;
+        let (ms, _) = fraction(rest.trim_start_matches('.'));
+        (seconds >= 1_000_000_000).then_some(seconds * 1000 + ms)
+    })
 }

@@ -48,12 +48,8 @@ const ROUTINE: [&str; 7] = [
     "javax.management.InstanceAlreadyExistsException",
 ];
 /// These are routine too, unless the application logs them as its own trouble.
-const INPUT_OUTPUT: [&str; 4] = [
-    "java.io.EOFException",
-    "java.io.IOException",
-    "java.net.",
-    "java.nio.channels.",
-];
+const INPUT_OUTPUT: [&str; 4] =
+    ["java.io.EOFException", "java.io.IOException", "java.net.", "java.nio.channels."];
 
 pub(super) fn anchors() -> impl Iterator<Item = &'static str> {
     CLASS_ENDINGS.into_iter().chain(FRAMES)
@@ -121,11 +117,7 @@ impl Traces {
             return None;
         }
         self.is_settled = true;
-        Some(
-            self.pending
-                .take()
-                .unwrap_or_else(|| (line, text.to_owned())),
-        )
+        Some(self.pending.take().unwrap_or_else(|| (line, text.to_owned())))
     }
 
     /// Takes note that the latest line has become an event.
@@ -136,9 +128,7 @@ impl Traces {
 
 /// Whether a line has an exception with its message.
 pub(super) fn starts_trace(text: &str) -> bool {
-    ["Exception: ", "Error: "]
-        .iter()
-        .any(|end| text.contains(end))
+    ["Exception: ", "Error: "].iter().any(|end| text.contains(end))
 }
 
 /// Whether a line of a stack trace begins an exception or its cause.
@@ -148,14 +138,9 @@ pub(super) fn starts_exception(text: &str) -> bool {
 
 /// The exception class with which a line begins, also without a package or after a collector's prefix.
 fn leading_class(text: &str) -> Option<&str> {
-    let mut words = text
-        .split_once(": ")
-        .map_or(text, |(start, _)| start)
-        .split_whitespace();
+    let mut words = text.split_once(": ").map_or(text, |(start, _)| start).split_whitespace();
     let class = words.next_back()?;
-    let is_name = class
-        .chars()
-        .all(|mark| mark.is_ascii_alphanumeric() || "._$".contains(mark));
+    let is_name = class.chars().all(|mark| mark.is_ascii_alphanumeric() || "._$".contains(mark));
     let is_first = words.all(|word| !word.chars().all(char::is_alphabetic));
     (is_name && is_first && (class.ends_with("Exception") || class.ends_with("Error")))
         .then_some(class)
@@ -167,11 +152,7 @@ fn exceptions(text: &str) -> impl Iterator<Item = &str> {
     text.split(|ch: char| !(ch.is_ascii_alphanumeric() || matches!(ch, '.' | '_' | '$' | '(')))
         .map(|word| word.trim_end_matches('.'))
         // Python writes an exception as a call.
-        .map(|word| {
-            word.strip_suffix('(')
-                .filter(|name| !name.contains('.'))
-                .unwrap_or(word)
-        })
+        .map(|word| word.strip_suffix('(').filter(|name| !name.contains('.')).unwrap_or(word))
         .filter(|word| CLASS_ENDINGS.iter().any(|end| word.ends_with(end)))
         .filter(|word| word.contains('.') || word.starts_with("Kafka") || is_kafkas_own(word))
 }

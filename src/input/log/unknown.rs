@@ -86,10 +86,7 @@ impl Tallies {
     }
 
     pub fn of(&self, signal: Signal) -> impl Iterator<Item = &Tally> {
-        self.by_signal
-            .get(&signal)
-            .into_iter()
-            .flat_map(BTreeMap::values)
+        self.by_signal.get(&signal).into_iter().flat_map(BTreeMap::values)
     }
 }
 
@@ -99,9 +96,7 @@ impl Event {
         let text = self.excerpt.as_deref().unwrap_or(self.pattern.text);
         let (mut kept, mut count, mut is_name) = (Vec::with_capacity(160), 0, false);
         for word in text.as_bytes().split(|byte| b" \t|,".contains(byte)) {
-            let is_value = word
-                .iter()
-                .any(|byte| matches!(byte, b'0'..=b'9' | b'=' | b'/' | b'@'));
+            let is_value = word.iter().any(|byte| matches!(byte, b'0'..=b'9' | b'=' | b'/' | b'@'));
             if !(is_name || is_value || word.is_empty()) {
                 kept.extend_from_slice(word);
                 count += 1;

@@ -11,10 +11,10 @@ pub fn patterns() -> &'static [Pattern] {
     static PATTERNS: LazyLock<Vec<Pattern>> = LazyLock::new(|| {
         let table = include_str!("vocabulary.tsv");
         let (specific, general) = table.split_once("\n# ERRORS\n").unwrap_or((table, ""));
-        let general = general.lines().filter_map(row).map(|pattern| Pattern {
-            writer: writer_check(&pattern),
-            ..pattern
-        });
+        let general = general
+            .lines()
+            .filter_map(row)
+            .map(|pattern| Pattern { writer: writer_check(&pattern), ..pattern });
         let errors = |has_rule| {
             kafka_errors()
                 .iter()
@@ -25,12 +25,7 @@ pub fn patterns() -> &'static [Pattern] {
         let (messages, names): (Vec<_>, Vec<_>) =
             errors(true).partition(|pattern| pattern.program != Program::Any);
         let specific = specific.lines().filter_map(row);
-        specific
-            .chain(messages)
-            .chain(names)
-            .chain(general)
-            .chain(errors(false))
-            .collect()
+        specific.chain(messages).chain(names).chain(general).chain(errors(false)).collect()
     });
     &PATTERNS
 }

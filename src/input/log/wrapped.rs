@@ -50,9 +50,7 @@ impl Wrapped {
     /// Whether a line without a time starts with a level, or has a second logging context.
     fn is_other_record(&self, line: &[u8]) -> bool {
         let has_context = |text: &[u8]| memchr::memmem::find(text, b"[Consumer ").is_some();
-        let word = line
-            .split(|byte| !byte.is_ascii_uppercase())
-            .find(|word| !word.is_empty());
+        let word = line.split(|byte| !byte.is_ascii_uppercase()).find(|word| !word.is_empty());
         let start = line.strip_prefix(b"[").unwrap_or(line);
         let is_level = |word: &[u8]| {
             start.starts_with(word) && [&b"INFO"[..], b"WARN", b"ERROR", b"DEBUG"].contains(&word)
@@ -67,11 +65,7 @@ impl Wrapped {
             let piece = self.text.get(start..end).unwrap_or_default();
             text.extend_from_slice(if start == 0 { b"" } else { separator });
             last = text.len();
-            text.extend_from_slice(if separator.is_empty() {
-                piece
-            } else {
-                piece.trim_ascii()
-            });
+            text.extend_from_slice(if separator.is_empty() { piece } else { piece.trim_ascii() });
             start = end;
         }
         (text, last)
@@ -93,9 +87,7 @@ impl Wrapped {
             .chain([self.text.len()])
             .rev()
             .skip(back);
-        ends.next()
-            .zip(ends.next())
-            .map_or(0, |(end, start)| end - start)
+        ends.next().zip(ends.next()).map_or(0, |(end, start)| end - start)
     }
 }
 
@@ -103,10 +95,7 @@ impl Wrapped {
 pub(super) fn begins_record(line: &[u8]) -> bool {
     let start = line.get(..128).unwrap_or(line);
     let is_clock = |at: usize| {
-        matches!(
-            start.get(at..),
-            Some([b':', b'0'..=b'5', b'0'..=b'9', b':', b'0'..=b'6', ..])
-        )
+        matches!(start.get(at..), Some([b':', b'0'..=b'5', b'0'..=b'9', b':', b'0'..=b'6', ..]))
     };
     matches!(line, [b'{', ..] | [b'%', _, b'|', ..])
         || memchr::memchr_iter(b':', start).any(is_clock)
@@ -114,10 +103,7 @@ pub(super) fn begins_record(line: &[u8]) -> bool {
 
 fn begins_trace(line: &[u8]) -> bool {
     let content = line.trim_ascii_start();
-    let word = content
-        .split(|byte| matches!(byte, b' ' | b':'))
-        .next()
-        .unwrap_or_default();
+    let word = content.split(|byte| matches!(byte, b' ' | b':')).next().unwrap_or_default();
     content.is_empty()
         || line.starts_with(b"\t")
         || (word == b"at" && content.len() < line.len())

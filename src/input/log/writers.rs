@@ -90,15 +90,8 @@ pub(super) fn is_of_kafka(
 ) -> bool {
     let is_logger = |name: &&str| {
         let before = text.split_once(name).map_or(text, |(before, _)| before);
-        let is_quoted = [
-            " = ",
-            "\tat ",
-            "  at ",
-            "<logger",
-            "<Logger",
-            "-packages/",
-            "node_modules/",
-        ];
+        let is_quoted =
+            [" = ", "\tat ", "  at ", "<logger", "<Logger", "-packages/", "node_modules/"];
         // A layout that ends in the logger puts it after the last line of a message.
         let is_last_line = level.is_none() && before.ends_with("(org.");
         !is_last_line && !is_quoted.iter().any(|mark| before.contains(mark))
@@ -117,9 +110,7 @@ pub(super) fn without_threads(text: &str) -> Cow<'_, str> {
         let name = r"[0-9A-Za-z_.$#-]*(?:ntainer#|[Tt]hread-|-[CL]-[0-9]|heartbeat-thread|network-thread)[0-9A-Za-z_.$#-]*";
         Regex::new(&format!("{field}|{name}")).ok()
     });
-    THREAD
-        .as_ref()
-        .map_or(text.into(), |thread| thread.replace_all(text, ""))
+    THREAD.as_ref().map_or(text.into(), |thread| thread.replace_all(text, ""))
 }
 
 /// Whether a record has the word Kafka after its level, other than within the name of an application's package.
@@ -138,10 +129,7 @@ pub(super) fn mentions_consuming(record: &str) -> bool {
     static WORDS: LazyLock<Option<Regex>> = LazyLock::new(|| {
         let terms = "consum|listener|offset|partition|topic|poll|rebalanc|deseriali|dead.?letter";
         let work = "(?:process|handl|decod|pars|commit|read|fetch)[a-z]* (?:the |a )?(?:message|record|event|batch)";
-        Regex::new(&format!(
-            "{terms}|{work}|(?:message|record) (?:process|handl)"
-        ))
-        .ok()
+        Regex::new(&format!("{terms}|{work}|(?:message|record) (?:process|handl)")).ok()
     });
     let text = without_threads(record).to_ascii_lowercase();
     !is_of_broker(record) && WORDS.as_ref().is_some_and(|words| words.is_match(&text))
@@ -149,10 +137,7 @@ pub(super) fn mentions_consuming(record: &str) -> bool {
 
 /// Whether a line has a logger of kaas, or of a Kafka broker's other work.
 pub(super) fn is_of_broker(record: &str) -> bool {
-    has_broker_logger(record)
-        || ["kaas_", "kaas::"]
-            .iter()
-            .any(|logger| record.contains(logger))
+    has_broker_logger(record) || ["kaas_", "kaas::"].iter().any(|logger| record.contains(logger))
 }
 
 /// Whether a line has the logger of a part of a broker other than the group coordinator.
@@ -176,9 +161,7 @@ pub(super) fn has_broker_logger(text: &str) -> bool {
 /// Whether the line of a Java client has no message: its banner starts with a line break, and
 /// java.util.logging writes the time, the class and the method on a line of their own.
 pub(super) fn has_no_message(text: &str) -> bool {
-    let context = text
-        .split_once("[Consumer ")
-        .and_then(|(_, rest)| rest.split_once(']'));
+    let context = text.split_once("[Consumer ").and_then(|(_, rest)| rest.split_once(']'));
     let header = text.split_once("M org.apache.kafka.");
     context.is_some_and(|(_, message)| message.trim_matches([' ', '"', '\n']).is_empty())
         || header.is_some_and(|(time, source)| {

@@ -14,10 +14,7 @@ pub(crate) fn cells(line: &str, delimiter: char) -> Vec<String> {
     };
     let plain = |cell: &String| match cell.trim_matches(FORMATTING) {
         "" => "-".to_owned(),
-        text => text
-            .replace('\t', " ")
-            .replace("\\_", "_")
-            .replace("\\-", "-"),
+        text => text.replace('\t', " ").replace("\\_", "_").replace("\\-", "-"),
     };
     cells.iter().map(plain).collect()
 }
@@ -25,13 +22,8 @@ pub(crate) fn cells(line: &str, delimiter: char) -> Vec<String> {
 /// The cells of a row such as `| key | value |`.
 pub(crate) fn two_cells(line: &str) -> Option<(&str, &str)> {
     let inside = line.trim_end().strip_prefix('|')?.strip_suffix('|')?;
-    let (first, second) = inside
-        .split_once('|')
-        .filter(|(_, rest)| !rest.contains('|'))?;
-    Some((
-        first.trim_matches(FORMATTING),
-        second.trim_matches(FORMATTING),
-    ))
+    let (first, second) = inside.split_once('|').filter(|(_, rest)| !rest.contains('|'))?;
+    Some((first.trim_matches(FORMATTING), second.trim_matches(FORMATTING)))
 }
 
 const FORMATTING: [char; 4] = [' ', '\t', '`', '*'];

@@ -31,11 +31,7 @@ const SPACES: [&str; 5] = [
 pub(crate) fn with_typed_characters(text: &str) -> Cow<'_, str> {
     static REPLACED: LazyLock<Option<Regex>> =
         LazyLock::new(|| Regex::new(&SPACES.join("|").replace('~', r"[\p{Zs}&&[^ ]]")).ok());
-    if text.is_ascii()
-        || !REPLACED
-            .as_ref()
-            .is_some_and(|spaces| spaces.is_match(text))
-    {
+    if text.is_ascii() || !REPLACED.as_ref().is_some_and(|spaces| spaces.is_match(text)) {
         return with_straight_quotes(text);
     }
     let spaced = text.replace(|ch: char| !ch.is_ascii() && ch.is_whitespace(), " ");
@@ -54,15 +50,11 @@ pub(crate) fn with_straight_quotes(text: &str) -> Cow<'_, str> {
     let straight = |text: &str| text.replace(['“', '”', '„'], "\"").replace(['‘', '’'], "'");
     let bytes = text.as_bytes();
     let is_quote = |at| matches!(bytes.get(at..), Some([_, 0x80, 0x98..=0x9e, ..]));
-    match memchr::memchr_iter(0xe2, bytes)
-        .any(is_quote)
-        .then(|| SIGNS.as_ref())
-        .flatten()
-    {
+    match memchr::memchr_iter(0xe2, bytes).any(is_quote).then(|| SIGNS.as_ref()).flatten() {
         Some((key, _)) if key.is_match(text) => straight(text).into(),
-        Some((_, line)) => line.replace_all(text, |found: &Captures<'_>| {
-            straight(found.get_match().as_str())
-        }),
+        Some((_, line)) => {
+            line.replace_all(text, |found: &Captures<'_>| straight(found.get_match().as_str()))
+        }
         None => text.into(),
     }
 }

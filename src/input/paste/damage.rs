@@ -5,16 +5,8 @@ use serde::de::IgnoredAny;
 /// What people write in place of a part.
 const ELLIPSES: [&str; 5] = ["...", "…", "<snip>", "[snip]", "[truncated]"];
 /// The words of a note such as `/* 40 more */` or `<omitted>`. Any other comment may be an edit of the file on the volume.
-const OMISSIONS: [&str; 8] = [
-    "elided",
-    "etc",
-    "more",
-    "omitted",
-    "redacted",
-    "snip",
-    "snipped",
-    "truncated",
-];
+const OMISSIONS: [&str; 8] =
+    ["elided", "etc", "more", "omitted", "redacted", "snip", "snipped", "truncated"];
 
 fn is_json(text: &str) -> bool {
     serde_json::from_str::<IgnoredAny>(text).is_ok()

@@ -70,8 +70,7 @@ fn is_chat(text: &str) -> bool {
 /// Whether the text has a line of several words, or Chinese characters.
 fn has_sentence(text: &str) -> bool {
     let is_word = |word: &&str| word.starts_with(char::is_alphabetic);
-    text.lines()
-        .any(|line| line.split(' ').filter(is_word).nth(1).is_some())
+    text.lines().any(|line| line.split(' ').filter(is_word).nth(1).is_some())
         || text.contains(|ch| matches!(ch, '\u{4e00}'..='\u{9fff}'))
 }
 

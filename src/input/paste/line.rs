@@ -20,10 +20,7 @@ impl<'a> Line<'a> {
         let opened = after_fence(text.trim_ascii_start());
         let text = opened.unwrap_or(text);
         let closed = before_fence(text.trim_ascii_end());
-        Self {
-            text: closed.unwrap_or(text),
-            has_fence: closed.is_some() || opened == Some(""),
-        }
+        Self { text: closed.unwrap_or(text), has_fence: closed.is_some() || opened == Some("") }
     }
 }
 
@@ -35,26 +32,15 @@ fn unquoted(line: &str) -> Option<&str> {
 }
 
 fn after_fence(line: &str) -> Option<&str> {
-    let is_language = |word| {
-        LANGUAGES
-            .split(' ')
-            .any(|name| name.eq_ignore_ascii_case(word))
-    };
+    let is_language = |word| LANGUAGES.split(' ').any(|name| name.eq_ignore_ascii_case(word));
     match line.as_bytes() {
         [b'`', b'`', b'`', ..] | [b'~', b'~', b'~', ..] => {
-            let code = line
-                .trim_start_matches(['`', '~'])
-                .trim_end()
-                .trim_end_matches(EDITED);
-            Some(if code.is_empty() || is_language(code.trim()) {
-                ""
-            } else {
-                code
-            })
+            let code = line.trim_start_matches(['`', '~']).trim_end().trim_end_matches(EDITED);
+            Some(if code.is_empty() || is_language(code.trim()) { "" } else { code })
         }
-        [b'{', ..] if is_jira_block(line) => line
-            .split_once('}')
-            .map(|(_, code)| code.trim_end_matches('\r')),
+        [b'{', ..] if is_jira_block(line) => {
+            line.split_once('}').map(|(_, code)| code.trim_end_matches('\r'))
+        }
         _ => None,
     }
 }
@@ -76,8 +62,6 @@ fn before_fence(line: &str) -> Option<&str> {
 
 /// Whether the text starts with a mark such as `{code}` or `{code:json}`.
 pub(crate) fn is_jira_block(text: &str) -> bool {
-    let mut rests = JIRA_BLOCKS
-        .iter()
-        .filter_map(|name| text.strip_prefix(name));
+    let mut rests = JIRA_BLOCKS.iter().filter_map(|name| text.strip_prefix(name));
     rests.any(|rest| rest.starts_with(['}', ':']))
 }

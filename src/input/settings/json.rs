@@ -22,9 +22,7 @@ pub(super) fn as_yaml(text: &str) -> Cow<'_, str> {
             true => format!("{} ", "\n".repeat(part.matches('\n').count())),
         }
     };
-    STRING_OR_COMMENT
-        .as_ref()
-        .map_or(text.into(), |parts| parts.replace_all(text, rewritten))
+    STRING_OR_COMMENT.as_ref().map_or(text.into(), |parts| parts.replace_all(text, rewritten))
 }
 
 /// Whether the text opens an object or an array, after any comments.

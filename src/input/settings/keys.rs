@@ -55,10 +55,7 @@ const MARKERS: [&str; 12] = [
 
 /// What an application's own key for a time may end in, in place of `ms`, with the milliseconds of each.
 const UNITS: [(&str, u32); 3] = [
-    (
-        "millis milliseconds millisecond millisec msec msecs inms",
-        1,
-    ),
+    ("millis milliseconds millisecond millisec msec msecs inms", 1),
     ("seconds second secs sec s", 1_000),
     ("minutes mins", 60_000),
 ];
@@ -66,9 +63,7 @@ const UNITS: [(&str, u32); 3] = [
 impl Mention {
     /// `value` is `None` if it comes from elsewhere.
     pub fn parse(path: &[String], key: &str, value: Option<&str>) -> Option<Self> {
-        let last = key
-            .trim_end_matches(|ch: char| !ch.is_alphanumeric())
-            .to_lowercase();
+        let last = key.trim_end_matches(|ch: char| !ch.is_alphanumeric()).to_lowercase();
         let endings = "ms id timeout interval protocol protocols strategy size minutes partitions config group \
                        topic class mode from file import profile profiles connector kind replicas count";
         let units = UNITS.iter().flat_map(|(names, _)| names.split(' '));
@@ -79,21 +74,12 @@ impl Mention {
             None => ("", key),
         };
         let in_path = path.iter().find_map(|part| part.strip_prefix('%'));
-        let parts = path
-            .iter()
-            .map(String::as_str)
-            .filter(|part| !part.starts_with('%'));
+        let parts = path.iter().map(String::as_str).filter(|part| !part.starts_with('%'));
         let words: Vec<_> = parts.chain([key]).flat_map(words).collect();
         let (mut place, fact) =
             setting(&words, value).or_else(|| marker(&words, value.unwrap_or_default().trim()))?;
         in_path.unwrap_or(profile).clone_into(&mut place.profile);
-        Some(Self {
-            place,
-            fact,
-            line: 0,
-            document: 0,
-            last_wins: false,
-        })
+        Some(Self { place, fact, line: 0, document: 0, last_wins: false })
     }
 }
 
@@ -139,9 +125,8 @@ fn strip_unit(words: &[String]) -> (&[String], Option<Unit>) {
 }
 
 fn marker(words: &[String], value: &str) -> Option<(Place, Fact)> {
-    let (name, prefix) = MARKERS
-        .into_iter()
-        .find_map(|name| Some((name, strip_end(words, name)?)))?;
+    let (name, prefix) =
+        MARKERS.into_iter().find_map(|name| Some((name, strip_end(words, name)?)))?;
     let is_spring = prefix.iter().any(|word| word == "spring");
     let fact = match (name, value) {
         ("offsetstoragetopic", _) | ("kind", "KafkaConnect" | "KafkaMirrorMaker2") => Fact::Worker,
@@ -192,10 +177,7 @@ fn value(setting: Setting, text: Option<&str>, unit: Unit) -> Option<Fact> {
     };
     // Each replica has its own value of a variable for the instance id.
     let (text, reason) = match fallback(text).filter(|_| setting != Setting::Instance) {
-        Some(text) => (
-            text,
-            (!setting.is_id()).then_some(UnresolvedReason::Fallback),
-        ),
+        Some(text) => (text, (!setting.is_id()).then_some(UnresolvedReason::Fallback)),
         None => (text, None),
     };
     let value = setting.value(text);
@@ -243,10 +225,7 @@ fn fallback(text: &str) -> Option<&str> {
         }
         rest = value.trim_start_matches('-');
     }
-    let is_whole = text
-        .split([' ', '"', '\''])
-        .next()
-        .is_some_and(|word| word.ends_with('}'));
+    let is_whole = text.split([' ', '"', '\'']).next().is_some_and(|word| word.ends_with('}'));
     (rest.len() < text.len() && is_whole).then_some(rest)
 }
 
@@ -289,38 +268,21 @@ fn strip_end<'w>(mut words: &'w [String], mut name: &str) -> Option<&'w [String]
 
 /// A quick test that most text fails.
 pub(super) fn may_have_setting(text: &str) -> bool {
-    let parts = [
-        "session",
-        "heartbeat",
-        "poll",
-        "group",
-        "client",
-        "assignment",
-        "offsets",
-    ];
+    let parts = ["session", "heartbeat", "poll", "group", "client", "assignment", "offsets"];
     let text = text.to_ascii_lowercase();
     parts.iter().any(|part| text.contains(part))
 }
 
 pub(super) fn may_have_marker(text: &str) -> bool {
     let text = text.to_ascii_lowercase();
-    ["storage", "connector", "snapshot", "profile", "import"]
-        .iter()
-        .any(|part| text.contains(part))
+    ["storage", "connector", "snapshot", "profile", "import"].iter().any(|part| text.contains(part))
 }
 
 /// The timeout of consumers that a line names, whatever its syntax.
 pub(super) fn named_in(line: &str) -> Option<Setting> {
-    let letters: String = line
-        .chars()
-        .filter(char::is_ascii_alphabetic)
-        .map(|ch| ch.to_ascii_lowercase())
-        .collect();
-    let timeouts = [
-        Setting::SessionTimeout,
-        Setting::HeartbeatInterval,
-        Setting::MaxPollInterval,
-    ];
+    let letters: String =
+        line.chars().filter(char::is_ascii_alphabetic).map(|ch| ch.to_ascii_lowercase()).collect();
+    let timeouts = [Setting::SessionTimeout, Setting::HeartbeatInterval, Setting::MaxPollInterval];
     timeouts.into_iter().find(|setting| {
         letters
             .split_once(&setting.key().replace('.', ""))

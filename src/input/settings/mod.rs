@@ -85,10 +85,7 @@ pub fn read(text: &str, name: &str, is_log: bool) -> Reading {
     if !keys::may_have_setting(start) {
         return Reading::default();
     }
-    let mut found = Found {
-        is_properties: properties::is_properties(name),
-        ..Found::default()
-    };
+    let mut found = Found { is_properties: properties::is_properties(name), ..Found::default() };
     let start = paste::unwrapped(start)
         .replace("\r\n", "\n")
         .replace('\r', "\n")
@@ -131,9 +128,7 @@ pub fn read(text: &str, name: &str, is_log: bool) -> Reading {
 /// Whether the text has the form of a settings file, so that none of it may be printed.
 pub(crate) fn is_settings<'a>(lines: impl IntoIterator<Item = &'a str>) -> bool {
     let (mut pairs, mut others) = (0_usize, 0_usize);
-    for line in lines
-        .into_iter()
-        .filter(|line| !line.trim().is_empty() && !text::is_comment(line))
+    for line in lines.into_iter().filter(|line| !line.trim().is_empty() && !text::is_comment(line))
     {
         match text::key_of_pair(line) {
             Some(key) if keys::is_configuration(key) => return true,
@@ -145,24 +140,16 @@ pub(crate) fn is_settings<'a>(lines: impl IntoIterator<Item = &'a str>) -> bool 
 }
 
 fn is_source_code(path: &str) -> bool {
-    let endings = [
-        "py", "java", "kt", "scala", "js", "mjs", "ts", "go", "cs", "rb", "rs",
-    ];
-    path.rsplit_once('.')
-        .is_some_and(|(_, ending)| endings.contains(&ending))
+    let endings = ["py", "java", "kt", "scala", "js", "mjs", "ts", "go", "cs", "rb", "rs"];
+    path.rsplit_once('.').is_some_and(|(_, ending)| endings.contains(&ending))
 }
 
 /// Whether a file, such as `application-prod.yml` or `values.eu.yaml`, overrides another.
 fn is_overlay(path: &str) -> bool {
     let name = path.rsplit(['/', '\\']).next().unwrap_or(path);
     let stem = name.rsplit_once('.').map_or(name, |(stem, _)| stem);
-    let bases = [
-        "application-",
-        "values-",
-        "values.",
-        "docker-compose.override",
-        "compose.override",
-    ];
+    let bases =
+        ["application-", "values-", "values.", "docker-compose.override", "compose.override"];
     bases.iter().any(|base| stem.starts_with(base))
 }
 
@@ -175,9 +162,7 @@ impl Found {
         }
         // Properties that were pasted, or embedded in YAML, have Java's escapes too.
         let has_escapes = self.is_properties || last_wins && key.contains('.');
-        let plain = value
-            .filter(|_| has_escapes)
-            .and_then(properties::unescaped);
+        let plain = value.filter(|_| has_escapes).and_then(properties::unescaped);
         let mention = Mention::parse(&self.path, key, plain.as_deref().or(value));
         self.mentions.extend(mention.map(|mention| Mention {
             line,
@@ -195,7 +180,6 @@ impl Found {
     }
 
     fn has_stopped(&self) -> bool {
-        self.problem
-            .is_some_and(|(problem, _)| problem != Problem::Syntax)
+        self.problem.is_some_and(|(problem, _)| problem != Problem::Syntax)
     }
 }

@@ -17,22 +17,14 @@ pub(super) fn resolve(mentions: &[Mention], is_overlay: bool) -> Option<Vec<Sett
     let mut owners: Vec<Settings> = Vec::new();
     for place in consumers(&mentions)? {
         let mut settings = inherited(&place, &mentions);
-        let is_kafka = mentions
-            .iter()
-            .any(|mention| mention.place.is_kafka && place.inherits(&mention.place));
+        let is_kafka =
+            mentions.iter().any(|mention| mention.place.is_kafka && place.inherits(&mention.place));
         if !is_kafka && (settings.lines.len() < 2 || settings.lines.keys().all(|key| key.is_id())) {
             settings.lines.retain(|key, _| !key.is_id());
-            settings.unresolved = settings
-                .lines
-                .keys()
-                .map(|key| (*key, UnresolvedReason::Owner))
-                .collect();
+            settings.unresolved =
+                settings.lines.keys().map(|key| (*key, UnresolvedReason::Owner)).collect();
             settings.values.clear();
-        } else if settings
-            .lines
-            .keys()
-            .any(|key| key.is_of_consumer() && !key.is_id())
-        {
+        } else if settings.lines.keys().any(|key| key.is_of_consumer() && !key.is_id()) {
             add_missing(&mut settings, &place, &mentions, is_overlay);
         }
         settings.is_profile = is_overlay || !place.profile.is_empty();
@@ -68,9 +60,7 @@ fn in_context(mentions: &[Mention]) -> Vec<Mention> {
         })
     };
     let placed = mentions.iter().cloned().filter_map(|mut mention| {
-        let mut same_document = mentions
-            .iter()
-            .filter(|other| other.document == mention.document);
+        let mut same_document = mentions.iter().filter(|other| other.document == mention.document);
         let profile = same_document.find_map(|other| match &other.fact {
             Fact::Profile(name) => Some(name.clone()),
             _ => None,
@@ -104,11 +94,7 @@ fn in_context(mentions: &[Mention]) -> Vec<Mention> {
             place.is_bound = false;
         }
         if is_connector || is_in_worker {
-            let role = if is_connector || place.is_for_consumer {
-                SINK
-            } else {
-                WORKER
-            };
+            let role = if is_connector || place.is_for_consumer { SINK } else { WORKER };
             (place.role, place.is_kafka) = (vec![role.to_owned()], true);
         }
         Some(mention)
@@ -119,9 +105,7 @@ fn in_context(mentions: &[Mention]) -> Vec<Mention> {
 /// The places that are consumers, and not only defaults for others, in each profile that affects them.
 fn consumers(mentions: &[Mention]) -> Option<Vec<Place>> {
     let owning = || {
-        mentions
-            .iter()
-            .filter(|mention| matches!(mention.fact, Fact::Value(..) | Fact::Consumer))
+        mentions.iter().filter(|mention| matches!(mention.fact, Fact::Value(..) | Fact::Consumer))
     };
     let mut places: Vec<Place> = Vec::new();
     let mut add = |place: &Place, profile: &str| {
@@ -164,17 +148,10 @@ fn consumers(mentions: &[Mention]) -> Option<Vec<Place>> {
 fn inherited(place: &Place, mentions: &[Mention]) -> Settings {
     let precedence = |mention: &Mention| {
         let place = &mention.place;
-        (
-            place.is_bound,
-            place.role.len(),
-            place.rank,
-            !place.profile.is_empty(),
-        )
+        (place.is_bound, place.role.len(), place.rank, !place.profile.is_empty())
     };
-    let mut applying: Vec<_> = mentions
-        .iter()
-        .filter(|mention| place.inherits(&mention.place))
-        .collect();
+    let mut applying: Vec<_> =
+        mentions.iter().filter(|mention| place.inherits(&mention.place)).collect();
     applying.sort_by_cached_key(|mention| precedence(mention));
     let mut settings = Settings::default();
     for (index, mention) in applying.iter().enumerate() {
@@ -188,10 +165,7 @@ fn inherited(place: &Place, mentions: &[Mention]) -> Settings {
         let is_ambiguous = rivals
             .any(|other| other.fact != mention.fact && !(other.last_wins && mention.last_wins));
         let (value, reason) = match is_ambiguous {
-            true => (
-                &None,
-                (!setting.is_id()).then_some(UnresolvedReason::Ambiguous),
-            ),
+            true => (&None, (!setting.is_id()).then_some(UnresolvedReason::Ambiguous)),
             false
                 if *setting == Setting::Group
                     && place.is_binding()
@@ -204,12 +178,8 @@ fn inherited(place: &Place, mentions: &[Mention]) -> Settings {
         settings.lines.insert(*setting, mention.line);
         settings.values.remove(setting);
         settings.unresolved.remove(setting);
-        settings
-            .values
-            .extend(value.clone().map(|value| (*setting, value)));
-        settings
-            .unresolved
-            .extend(reason.map(|reason| (*setting, reason)));
+        settings.values.extend(value.clone().map(|value| (*setting, value)));
+        settings.unresolved.extend(reason.map(|reason| (*setting, reason)));
     }
     settings
 }

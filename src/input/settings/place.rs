@@ -51,20 +51,14 @@ impl Place {
     /// `None` if the key is not that of a consumer or of a broker's groups.
     pub fn of(prefix: &[String], setting: Setting, has_unit: bool) -> Option<Self> {
         let words: Vec<_> = prefix.iter().map(String::as_str).collect();
-        let nearest = words
-            .iter()
-            .rfind(|word| !is_among(NEUTRAL, word) || word.starts_with("consumer"));
+        let nearest =
+            words.iter().rfind(|word| !is_among(NEUTRAL, word) || word.starts_with("consumer"));
         let is_broker_key = matches!(words.as_slice(), [.., "group", "consumer" | "streams"]);
         if !setting.is_of_consumer() {
-            return Some(Self {
-                is_kafka: true,
-                ..Self::around(prefix)
-            });
+            return Some(Self { is_kafka: true, ..Self::around(prefix) });
         }
         // A word before one of these names a service, and is no part of the key.
-        let key = words
-            .rsplit(|word| is_among("kafka env envs environment", word))
-            .next()?;
+        let key = words.rsplit(|word| is_among("kafka env envs environment", word)).next()?;
         let is_foreign = nearest.is_some_and(|word| is_among(FOREIGN, word) && key.contains(word));
         // Kafka Streams reads its state stores with consumers that are in no group.
         let is_store_reader = match words.as_slice() {
@@ -109,9 +103,7 @@ impl Place {
 
     /// The place of `spring.cloud.stream.bindings.NAME.group`, given the words before `group`.
     pub fn of_binding(prefix: &[String]) -> Option<Self> {
-        let start = prefix
-            .windows(3)
-            .position(|words| words == ["spring", "cloud", "stream"])?;
+        let start = prefix.windows(3).position(|words| words == ["spring", "cloud", "stream"])?;
         let (before, rest) = prefix.split_at_checked(start)?;
         let name = match rest.get(3..)? {
             [default] if default == "default" => None,
@@ -128,11 +120,7 @@ impl Place {
     /// The scope that these words lead to.
     pub fn around(words: &[String]) -> Self {
         Self {
-            scope: words
-                .iter()
-                .filter(|word| !is_among(NEUTRAL, word))
-                .cloned()
-                .collect(),
+            scope: words.iter().filter(|word| !is_among(NEUTRAL, word)).cloned().collect(),
             is_bound: true,
             ..Self::default()
         }
@@ -149,17 +137,12 @@ impl Place {
 
     /// Whether it is a binding of Spring Cloud Stream, whose binder discards Spring Boot's group id.
     pub fn is_binding(&self) -> bool {
-        self.role
-            .get(..CLOUD.len())
-            .is_some_and(|start| start == CLOUD)
+        self.role.get(..CLOUD.len()).is_some_and(|start| start == CLOUD)
     }
 
     /// Whether the keys at `other` may apply here, as a chart or the application decides.
     pub fn may_inherit(&self, other: &Self) -> bool {
-        let is_connect = self
-            .role
-            .first()
-            .is_some_and(|role| role == WORKER || role == SINK);
+        let is_connect = self.role.first().is_some_and(|role| role == WORKER || role == SINK);
         let is_related = other.role.is_empty() && !is_connect
             || !other.role.is_empty() && self.role.starts_with(&other.role);
         is_related && self.scope.starts_with(&other.scope) && self.has_profile_of(other)
@@ -192,12 +175,9 @@ fn framework(words: &[&str], setting: Setting, has_unit: bool) -> Option<(Vec<St
         ["spring", "kafka", "consumer", "properties"] => (CONSUMER, &[], 2, true),
         ["spring", "kafka", "consumer", ..] => (CONSUMER, &[], 0, false),
         // `main.consumer.` overrides `consumer.`, which overrides no prefix.
-        ["spring", "kafka", "streams", "properties", prefix @ ..] => (
-            &["spring", "streams"],
-            &[],
-            u8::try_from(prefix.len()).ok()?,
-            true,
-        ),
+        ["spring", "kafka", "streams", "properties", prefix @ ..] => {
+            (&["spring", "streams"], &[], u8::try_from(prefix.len()).ok()?, true)
+        }
         ["spring", "cloud", "stream", rest @ ..] => match rest {
             ["kafka", "bindings", name @ .., "consumer", "configuration"] => {
                 (&CLOUD, name, 1, true)
@@ -214,12 +194,7 @@ fn framework(words: &[&str], setting: Setting, has_unit: bool) -> Option<(Vec<St
         ["mp", "messaging", "incoming", name @ ..] => (&[CHANNEL], name, 0, true),
         ["kafka", "consumers", name @ ..] => {
             let end = name.iter().rposition(|word| !is_among(NEUTRAL, word));
-            (
-                &[CHANNEL],
-                name.get(..end.map_or(0, |last| last + 1))?,
-                0,
-                true,
-            )
+            (&[CHANNEL], name.get(..end.map_or(0, |last| last + 1))?, 0, true)
         }
         _ => return None,
     };

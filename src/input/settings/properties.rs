@@ -129,11 +129,7 @@ pub fn refused_values(text: &str, name: &str) -> Vec<RefusedValue> {
             && value.eq_ignore_ascii_case("streams");
         let line = *line;
         let is_accepted = is_of_streams || is_placeholder(value) || expected.accepts(value);
-        (!(is_escaped_well && is_accepted)).then_some(RefusedValue {
-            line,
-            key,
-            expected,
-        })
+        (!(is_escaped_well && is_accepted)).then_some(RefusedValue { line, key, expected })
     });
     let mut refused = Vec::from_iter(refused);
     refused.sort_by_key(|value| value.line);
@@ -145,10 +141,7 @@ pub fn refused_values(text: &str, name: &str) -> Vec<RefusedValue> {
 fn entries(text: &str) -> BTreeMap<(u32, String), (u64, Option<String>)> {
     const BLANKS: [char; 3] = [' ', '\t', '\u{c}'];
     let text = text.replace("\r\n", "\n");
-    let mut lines = (1..).zip(
-        text.split(['\n', '\r'])
-            .map(|line| line.trim_start_matches(BLANKS)),
-    );
+    let mut lines = (1..).zip(text.split(['\n', '\r']).map(|line| line.trim_start_matches(BLANKS)));
     let (mut entries, mut document) = (BTreeMap::new(), 0);
     while let Some((number, line)) = lines.next() {
         if line.starts_with(['#', '!']) {
@@ -210,9 +203,8 @@ fn definition(written: &str) -> Option<(&'static str, Expected)> {
         Some(own) if !own.starts_with("properties.") => (SPRING_KEYS, own),
         _ => (KEYS, written),
     };
-    let keys = table
-        .iter()
-        .flat_map(|(expected, keys)| keys.split(' ').map(move |key| (key, *expected)));
+    let keys =
+        table.iter().flat_map(|(expected, keys)| keys.split(' ').map(move |key| (key, *expected)));
     let found =
         keys.filter_map(|(key, expected)| Some((written.strip_suffix(key)?, key, expected)));
     let (prefix, key, expected) = found.min_by_key(|(prefix, ..)| prefix.len())?;
@@ -220,11 +212,7 @@ fn definition(written: &str) -> Option<(&'static str, Expected)> {
         return Some((key, expected));
     }
     let has = |words: &[&str]| prefix.split('.').any(|word| words.contains(&word));
-    let converted = if matches!(expected, Jaas | Path) {
-        expected
-    } else {
-        Plain
-    };
+    let converted = if matches!(expected, Jaas | Path) { expected } else { Plain };
     (has(&["kafka", "consumer"]) && !has(&["producer", "admin"])).then_some((key, converted))
 }
 
@@ -238,19 +226,15 @@ impl Expected {
     fn accepts(self, value: &str) -> bool {
         let mut items = value.split(',').map(str::trim);
         match self {
-            Integer(min, max) => value
-                .parse::<i64>()
-                .is_ok_and(|number| (min..=max).contains(&number)),
+            Integer(min, max) => {
+                value.parse::<i64>().is_ok_and(|number| (min..=max).contains(&number))
+            }
             Fraction(min, max) => {
                 let number = value.strip_suffix(['d', 'D', 'f', 'F']).unwrap_or(value);
-                number
-                    .parse::<f64>()
-                    .is_ok_and(|number| (min..=max).contains(&number))
+                number.parse::<f64>().is_ok_and(|number| (min..=max).contains(&number))
             }
             Word(words) => words.split(", ").any(|word| word == value),
-            WordInAnyCase(words) => words
-                .split(", ")
-                .any(|word| word.eq_ignore_ascii_case(value)),
+            WordInAnyCase(words) => words.split(", ").any(|word| word.eq_ignore_ascii_case(value)),
             ResetPolicy => is_reset_policy(value),
             Class => is_class(value),
             Classes => value.is_empty() || items.all(is_class),
@@ -272,10 +256,7 @@ fn is_reset_policy(value: &str) -> bool {
     static POLICY: LazyLock<Option<Regex>> = LazyLock::new(|| {
         let duration =
             r"\+?P(?:[0-9]+D)?(?:T(?:[0-9]+H)?(?:[0-9]+M)?(?:[0-9]+(?:[.,][0-9]{0,9})?S)?)?";
-        Regex::new(&format!(
-            "^(?:earliest|latest|none|by_duration:(?i-u:{duration}))$"
-        ))
-        .ok()
+        Regex::new(&format!("^(?:earliest|latest|none|by_duration:(?i-u:{duration}))$")).ok()
     });
     !value.ends_with(['P', 'p', 'T'])
         && POLICY.as_ref().is_some_and(|policy| policy.is_match(value))
@@ -284,10 +265,7 @@ fn is_reset_policy(value: &str) -> bool {
 /// Whether it is the name of a class with its package.
 fn is_class(name: &str) -> bool {
     let is_identifier = |part: &str| {
-        !part.is_empty()
-            && part
-                .chars()
-                .all(|ch| ch.is_alphanumeric() || "_$".contains(ch))
+        !part.is_empty() && part.chars().all(|ch| ch.is_alphanumeric() || "_$".contains(ch))
     };
     name.contains('.') && name.split('.').all(is_identifier)
 }

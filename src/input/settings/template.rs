@@ -12,16 +12,13 @@ pub(super) fn without_actions(text: &str) -> (String, Option<usize>) {
             (String::new(), line, is_inside || line.contains("{{"));
         loop {
             let mark = if is_inside { "}}" } else { "{{" };
-            let (before, after) = rest
-                .split_once(mark)
-                .map_or((rest, None), |(before, after)| (before, Some(after)));
+            let (before, after) =
+                rest.split_once(mark).map_or((rest, None), |(before, after)| (before, Some(after)));
             if !is_inside {
                 kept.push_str(before);
             } else if !kept.trim().is_empty() && !before.contains("indent") && !is_control(before) {
                 kept.push_str(INSERTED);
-            } else if ["include", "toYaml", "tpl", "range"]
-                .iter()
-                .any(|word| before.contains(word))
+            } else if ["include", "toYaml", "tpl", "range"].iter().any(|word| before.contains(word))
             {
                 include.get_or_insert(index);
             }

@@ -9,18 +9,12 @@ use crate::paste::two_cells;
 impl Found {
     /// Reads a text that starts at line `first` of the file.
     pub(super) fn read_text(&mut self, text: &str, first: u64, is_log: bool) {
-        let start = text
-            .lines()
-            .find(|line| !line.trim().is_empty() && !is_comment(line));
+        let start = text.lines().find(|line| !line.trim().is_empty() && !is_comment(line));
         let start = start.unwrap_or_default().trim_start();
         let is_json = json::is_json(text);
         let mut error = None;
         if !is_log && (is_json || is_yaml(start)) {
-            let yaml = if is_json {
-                json::as_yaml(text)
-            } else {
-                text.into()
-            };
+            let yaml = if is_json { json::as_yaml(text) } else { text.into() };
             error = self.read_yaml(&yaml, first).err();
             if error.is_none() || self.has_stopped() {
                 return;
@@ -58,16 +52,12 @@ impl Found {
         let Err(line) = self.read_yaml(&text, first) else {
             return block.len();
         };
-        let mut keyed = block
-            .iter()
-            .filter(|line| !line.trim().is_empty() && !is_comment(line));
+        let mut keyed = block.iter().filter(|line| !line.trim().is_empty() && !is_comment(line));
         if keyed.all(|line| !line.trim_end().ends_with(':')) {
             for (number, line) in (first..).zip(block) {
                 self.read_property(&[line], number, true);
             }
-        } else if block
-            .iter()
-            .any(|line| keys::named_in(line).is_some() || line.contains("kafka"))
+        } else if block.iter().any(|line| keys::named_in(line).is_some() || line.contains("kafka"))
         {
             self.refuse(Problem::Syntax, line);
         }
@@ -84,16 +74,10 @@ impl Found {
         let is_continued = |line: &&&str| line.ends_with('\\') && !line.ends_with("\\\\");
         let mut count = (lines.iter().take_while(is_continued).count() + 1).min(lines.len());
         // A formatter breaks a calculation before its operator.
-        let goes_on = |line: &&str| {
-            ["* ", "+ ", "/ "]
-                .iter()
-                .any(|mark| line.trim_start().starts_with(mark))
-        };
+        let goes_on =
+            |line: &&str| ["* ", "+ ", "/ "].iter().any(|mark| line.trim_start().starts_with(mark));
         count += usize::from(!is_log && lines.get(count).is_some_and(goes_on));
-        let parts = lines
-            .iter()
-            .take(count)
-            .map(|line| line.trim_start().trim_end_matches('\\'));
+        let parts = lines.iter().take(count).map(|line| line.trim_start().trim_end_matches('\\'));
         let joined: String = parts.clone().collect();
         if !keys::may_have_setting(&joined) && !keys::may_have_marker(&joined) {
             return count;
@@ -119,9 +103,7 @@ impl Found {
 
     /// Reads `-Dkey=value`, `--key=value`, `--key value` and `-e KEY=value`, and with `declares` any `KEY=value`.
     fn read_words(&mut self, text: &str, line: u64, declares: bool, follows_option: &mut bool) {
-        let words = text
-            .split([' ', '\t', '"', '\'', '[', ']'])
-            .filter(|word| !word.is_empty());
+        let words = text.split([' ', '\t', '"', '\'', '[', ']']).filter(|word| !word.is_empty());
         let mut words = words.peekable();
         while let Some(word) = words.next() {
             let option = word.strip_prefix("--").or(word.strip_prefix("-D"));
@@ -145,12 +127,10 @@ impl Found {
 
 /// `key=value`, `key: value` or `key value`.
 fn pair(line: &str) -> Option<(&str, &str)> {
-    let (key, value) = two_cells(line)
-        .or(line.split_once(['=', ':']))
-        .or_else(|| {
-            let (key, value) = line.trim_end().split_once([' ', '\t'])?;
-            (!value.trim_start().contains(' ')).then_some((key, value))
-        })?;
+    let (key, value) = two_cells(line).or(line.split_once(['=', ':'])).or_else(|| {
+        let (key, value) = line.trim_end().split_once([' ', '\t'])?;
+        (!value.trim_start().contains(' ')).then_some((key, value))
+    })?;
     Some((key.trim(), value)).filter(|(key, _)| is_key(key) && !key.starts_with('-'))
 }
 
@@ -162,10 +142,7 @@ fn is_key(text: &str) -> bool {
 /// The key of `key=value`, `key: value` or `key:`, also in JSON.
 pub(super) fn key_of_pair(line: &str) -> Option<&str> {
     let line = line.trim().trim_start_matches(['{', '-', ' ']);
-    let line = ["export ", "ENV "]
-        .iter()
-        .find_map(|word| line.strip_prefix(word))
-        .unwrap_or(line);
+    let line = ["export ", "ENV "].iter().find_map(|word| line.strip_prefix(word)).unwrap_or(line);
     let (key, value) = line.split_at(line.find(['=', ':'])?);
     let has_value = match value.split_at_checked(1)? {
         // Base64 ends in equals signs.
@@ -176,9 +153,7 @@ pub(super) fn key_of_pair(line: &str) -> Option<&str> {
 }
 
 pub(super) fn is_comment(line: &str) -> bool {
-    ["#", "!", "//"]
-        .iter()
-        .any(|mark| line.trim_start().starts_with(mark))
+    ["#", "!", "//"].iter().any(|mark| line.trim_start().starts_with(mark))
 }
 
 /// Whether the line can start a YAML document.

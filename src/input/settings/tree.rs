@@ -44,17 +44,11 @@ impl Node {
             Value::Map(children) => children.as_slice(),
             _ => &[],
         };
-        children
-            .as_chunks()
-            .0
-            .iter()
-            .map(|[key, value]| (&**key, &**value))
+        children.as_chunks().0.iter().map(|[key, value]| (&**key, &**value))
     }
 
     pub fn get(&self, name: &str) -> Option<&Node> {
-        self.entries()
-            .find(|(key, _)| key.text() == Some(name))
-            .map(|(_, value)| value)
+        self.entries().find(|(key, _)| key.text() == Some(name)).map(|(_, value)| value)
     }
 }
 
@@ -66,14 +60,7 @@ pub(super) fn parse(text: &str, weight: &mut usize) -> Result<Vec<Rc<Node>>, (Pr
     for event in Parser::new_from_str(text) {
         let (event, span) = event.map_err(|error| {
             let is_deep = error.info().contains("recursion limit");
-            (
-                if is_deep {
-                    Problem::Depth
-                } else {
-                    Problem::Syntax
-                },
-                u64_of(error.marker().line()),
-            )
+            (if is_deep { Problem::Depth } else { Problem::Syntax }, u64_of(error.marker().line()))
         })?;
         let line = u64_of(span.start.line());
         let (node, anchor) = match event {
@@ -89,9 +76,7 @@ pub(super) fn parse(text: &str, weight: &mut usize) -> Result<Vec<Rc<Node>>, (Pr
                 let (anchor, line, children) = open.pop().ok_or((Problem::Syntax, line))?;
                 let node = Node {
                     line,
-                    weight: children
-                        .iter()
-                        .fold(NODE_BYTES, |sum, child| sum + child.weight),
+                    weight: children.iter().fold(NODE_BYTES, |sum, child| sum + child.weight),
                     depth: children.iter().map(|child| child.depth).max().unwrap_or(0) + 1,
                     value: match event {
                         Event::MappingEnd => Value::Map(children),

@@ -51,10 +51,7 @@ impl Setting {
 
     pub const fn is_number(self) -> bool {
         use Setting::{Assignors, BrokerProtocols, Client, Group, Instance, Protocol};
-        !matches!(
-            self,
-            Group | Client | Instance | Protocol | Assignors | BrokerProtocols
-        )
+        !matches!(self, Group | Client | Instance | Protocol | Assignors | BrokerProtocols)
     }
 
     /// Whether it only names a consumer, so that no check depends on knowing it.
@@ -78,9 +75,7 @@ impl Setting {
         let is_comment = after.strip_prefix("//").is_some_and(|comment| {
             let words = comment.split_whitespace();
             let is_prose = words.clone().count() > 1
-                && words
-                    .clone()
-                    .all(|word| word.chars().all(char::is_alphanumeric));
+                && words.clone().all(|word| word.chars().all(char::is_alphanumeric));
             is_prose || !marks.trim().is_empty()
         });
         let is_comment = is_comment
@@ -96,13 +91,8 @@ impl Setting {
             return token(text).to_owned();
         }
         let list = text.split([']', '"', '\'']).next().unwrap_or_default();
-        let names = list
-            .split(',')
-            .map(|name| token(name.trim().trim_start_matches("class ")));
-        names
-            .take_while(|name| !name.contains(['=', ':']))
-            .collect::<Vec<_>>()
-            .join(",")
+        let names = list.split(',').map(|name| token(name.trim().trim_start_matches("class ")));
+        names.take_while(|name| !name.contains(['=', ':'])).collect::<Vec<_>>().join(",")
     }
 }
 
@@ -160,10 +150,7 @@ impl Settings {
     }
 
     pub fn is_of_consumer(&self) -> bool {
-        self.values
-            .keys()
-            .chain(self.ignored())
-            .any(|key| key.is_of_consumer())
+        self.values.keys().chain(self.ignored()).any(|key| key.is_of_consumer())
     }
 
     /// The keys that are set where the framework does not pass them to the consumer.
@@ -173,16 +160,12 @@ impl Settings {
     }
 
     pub fn uses_consumer_protocol(&self) -> bool {
-        self.get(Setting::Protocol)
-            .is_some_and(|name| name.eq_ignore_ascii_case("consumer"))
+        self.get(Setting::Protocol).is_some_and(|name| name.eq_ignore_ascii_case("consumer"))
     }
 
     /// The assignors, with Java's classes under their names in the protocol.
     pub fn assignors(&self) -> Vec<String> {
-        let names = self
-            .get(Setting::Assignors)
-            .into_iter()
-            .flat_map(|list| list.split(','));
+        let names = self.get(Setting::Assignors).into_iter().flat_map(|list| list.split(','));
         let names = names.map(|name| match name.rsplit('.').next() {
             Some("RangeAssignor") => "range",
             Some("RoundRobinAssignor") => "roundrobin",

@@ -43,8 +43,7 @@ impl Found {
                 .entries()
                 .any(|(key, _)| key.text().is_some_and(|key| key.starts_with("spring")));
             let is_separate = are_several && !is_spring;
-            self.path
-                .extend(is_separate.then(|| format!("#{}", self.document)));
+            self.path.extend(is_separate.then(|| format!("#{}", self.document)));
             if let Some(index) = include {
                 self.add("envFrom", None, first + u64_of(index), false);
             }
@@ -90,10 +89,8 @@ impl Found {
                     if let Some((key, line)) = option.take().filter(|_| !text.starts_with('-')) {
                         self.add(key, Some(text), line, true);
                     }
-                    option = text
-                        .strip_prefix("--")
-                        .filter(|key| !key.contains('='))
-                        .zip(Some(line));
+                    option =
+                        text.strip_prefix("--").filter(|key| !key.contains('=')).zip(Some(line));
                     self.read_node(item, lines);
                 }
                 _ => {
@@ -108,20 +105,14 @@ impl Found {
     fn read_entry(&mut self, key: &str, line: u64, value: &Node, lines: Lines) {
         // Compose's extension fields only hold anchors.
         if key.len() > KEY_BYTES_MAX || key.starts_with("x-") {
-            self.read_lines
-                .extend((line..=lines.of(last_line(value))).take(10_000));
+            self.read_lines.extend((line..=lines.of(last_line(value))).take(10_000));
             return;
         }
         match &value.value {
             Value::Text(text, _) => self.add(key, Some(text), line, false),
             Value::List(items) => {
                 let texts: Option<Vec<_>> = items.iter().map(|item| item.text()).collect();
-                self.add(
-                    key,
-                    texts.map(|texts| texts.join(",")).as_deref(),
-                    line,
-                    false,
-                );
+                self.add(key, texts.map(|texts| texts.join(",")).as_deref(), line, false);
             }
             Value::Map(_) => match value.get("value").and_then(Node::text) {
                 Some(text) => self.add(key, Some(text), line, false),
@@ -152,16 +143,9 @@ impl Found {
         self.embedded -= 1;
         let mut inner = std::mem::replace(&mut self.read_lines, read_lines);
         if !is_literal {
-            self.mentions
-                .iter_mut()
-                .skip(start)
-                .for_each(|mention| mention.line = line);
+            self.mentions.iter_mut().skip(start).for_each(|mention| mention.line = line);
             // A folded string may go on for as many lines as it has words.
-            let count = if inner.is_empty() {
-                0
-            } else {
-                text.split(' ').count()
-            };
+            let count = if inner.is_empty() { 0 } else { text.split(' ').count() };
             inner = (line..).take(count.min(1_000)).collect();
         }
         self.read_lines.extend(inner);

@@ -22,8 +22,7 @@ impl Header {
         }
         self.aligned(line).or_else(|| {
             let words: Vec<_> = words(line).collect();
-            self.unaligned(line, &words)
-                .or_else(|| self.unaligned(line, &with_host_apart(&words)?))
+            self.unaligned(line, &words).or_else(|| self.unaligned(line, &with_host_apart(&words)?))
         })
     }
 
@@ -35,10 +34,7 @@ impl Header {
                 let cells = self.columns.iter().map(|(_, column)| *column);
                 let mut words = line.split_ascii_whitespace();
                 let row = Row(cells.zip(words.by_ref()).collect());
-                let is_valid = row
-                    .0
-                    .iter()
-                    .all(|(column, cell)| self.accepts(*column, cell));
+                let is_valid = row.0.iter().all(|(column, cell)| self.accepts(*column, cell));
                 (is_valid && row.0.len() == self.columns.len() && words.next().is_none())
                     .then_some(row)?
             }
@@ -51,9 +47,7 @@ impl Header {
 
     /// Whether tabs divide the line as they divide the header.
     pub fn has_cells_of(&self, line: &str) -> bool {
-        self.cells
-            .as_ref()
-            .is_some_and(|cells| cells.len() == line.split('\t').count())
+        self.cells.as_ref().is_some_and(|cells| cells.len() == line.split('\t').count())
     }
 
     fn separated<'a>(&self, line: &'a str) -> Option<Row<'a>> {
@@ -67,16 +61,8 @@ impl Header {
                 text => texts.push(text),
             }
         }
-        let row = Row(self
-            .columns
-            .iter()
-            .map(|(_, column)| *column)
-            .zip(texts)
-            .collect());
-        let is_valid = row
-            .0
-            .iter()
-            .all(|(column, cell)| self.accepts(*column, cell));
+        let row = Row(self.columns.iter().map(|(_, column)| *column).zip(texts).collect());
+        let is_valid = row.0.iter().all(|(column, cell)| self.accepts(*column, cell));
         (is_valid && row.cell(Column::Group) != Some("-") && self.is_whole(&row)).then_some(row)
     }
 
@@ -84,10 +70,7 @@ impl Header {
         let mut row = Row(Vec::with_capacity(self.columns.len()));
         let (mut rest, is_ascii) = (line, line.is_ascii());
         for (index, (start, column)) in self.columns.iter().enumerate() {
-            let width = self
-                .columns
-                .get(index + 1)
-                .map_or(usize::MAX, |(next, _)| next - start);
+            let width = self.columns.get(index + 1).map_or(usize::MAX, |(next, _)| next - start);
             let padded;
             (padded, rest) = match is_ascii {
                 true => rest.split_at(width.min(rest.len())),
@@ -109,9 +92,7 @@ impl Header {
         self.match_words(line, words, &mut Row::default(), &mut rows);
         rows.sort_by_key(Row::likelihood);
         let best = rows.pop()?;
-        let is_unique = rows
-            .last()
-            .is_none_or(|next| next.likelihood() < best.likelihood());
+        let is_unique = rows.last().is_none_or(|next| next.likelihood() < best.likelihood());
         is_unique.then_some(best)
     }
 
@@ -176,10 +157,7 @@ impl Header {
         let lags = offsets.zip(row.number(Column::Lag));
         if lags.is_some_and(|((end, committed), lag)| {
             committed >= 0 && (0..end.saturating_sub(committed)).contains(&lag)
-        }) && row
-            .cell(Column::Number)
-            .or(row.cell(Column::Start))
-            .is_none()
+        }) && row.cell(Column::Number).or(row.cell(Column::Start)).is_none()
         {
             return false;
         }
@@ -230,10 +208,7 @@ impl<'a> Row<'a> {
     /// Whether `kafka-groups` lists a group without committed offsets, such as a share group or
     /// the workers of Kafka Connect.
     pub fn is_foreign(&self) -> bool {
-        !matches!(
-            self.text(Column::Protocol),
-            None | Some("consumer" | "streams")
-        )
+        !matches!(self.text(Column::Protocol), None | Some("consumer" | "streams"))
     }
 
     /// Whether it has offsets or a lag but no partition, as a row of totals does.
@@ -241,10 +216,7 @@ impl<'a> Row<'a> {
         let has_partition =
             self.text(Column::Topic).is_some() && self.text(Column::Partition).is_some();
         let numbers = [Column::Committed, Column::End, Column::Lag];
-        !has_partition
-            && numbers
-                .into_iter()
-                .any(|column| self.number(column) > Some(0))
+        !has_partition && numbers.into_iter().any(|column| self.number(column) > Some(0))
     }
 
     /// Ranks readings: hosts start with a slash, classic member ids with the client or instance id,
@@ -266,10 +238,7 @@ impl<'a> Row<'a> {
 /// Offsets and counts have no fractions, so a mark before three digits separates thousands.
 pub(super) fn whole_number(cell: &str) -> Option<i64> {
     // Nearly every cell is a plain number, and 18 digits cannot overflow.
-    let add = |sum: i64, byte: u8| {
-        byte.is_ascii_digit()
-            .then(|| sum * 10 + i64::from(byte - b'0'))
-    };
+    let add = |sum: i64, byte: u8| byte.is_ascii_digit().then(|| sum * 10 + i64::from(byte - b'0'));
     if (1..=18).contains(&cell.len())
         && (cell.len() == 1 || !cell.starts_with('0'))
         && let Some(number) = cell.bytes().try_fold(0, add)
@@ -278,10 +247,7 @@ pub(super) fn whole_number(cell: &str) -> Option<i64> {
     }
     let digits = cell.strip_prefix('-').unwrap_or(cell);
     let Some(mark) = digits.chars().find(|ch| !ch.is_ascii_digit()) else {
-        return cell
-            .parse()
-            .ok()
-            .filter(|_| digits == "0" || !digits.starts_with('0'));
+        return cell.parse().ok().filter(|_| digits == "0" || !digits.starts_with('0'));
     };
     if let Some(whole) = [".0", ".00"].iter().find_map(|end| cell.strip_suffix(end)) {
         return (!whole.contains('.')).then(|| whole_number(whole))?;
@@ -309,18 +275,12 @@ fn word_counts(column: Column) -> RangeInclusive<usize> {
 /// Kafka 0.10.2 to 1.0 print no blank between a member id of 50 characters or more and its host.
 fn with_host_apart<'a>(words: &[(usize, &'a str)]) -> Option<Vec<(usize, &'a str)>> {
     let (index, (start, (member, host))) =
-        words
-            .iter()
-            .enumerate()
-            .find_map(|(index, (start, word))| {
-                let (member, host) = word.split_at(word.rfind('/')?);
-                ends_in_uuid(member).then_some((index, (*start, (member, host))))
-            })?;
+        words.iter().enumerate().find_map(|(index, (start, word))| {
+            let (member, host) = word.split_at(word.rfind('/')?);
+            ends_in_uuid(member).then_some((index, (*start, (member, host))))
+        })?;
     let mut words = words.to_vec();
-    words.splice(
-        index..=index,
-        [(start, member), (start + member.len(), host)],
-    );
+    words.splice(index..=index, [(start, member), (start + member.len(), host)]);
     Some(words)
 }
 
@@ -344,9 +304,8 @@ pub(super) fn assignment(cell: &str) -> Option<Vec<(Arc<str>, u32)>> {
         if item == "-" {
             continue;
         }
-        let (topic, numbers) = item
-            .split_once(':')
-            .or_else(|| item.strip_suffix(')')?.split_once('('))?;
+        let (topic, numbers) =
+            item.split_once(':').or_else(|| item.strip_suffix(')')?.split_once('('))?;
         let is_name = topic.len() <= TOPIC_BYTES_MAX && !topic.contains(' ');
         let topic = is_name.then(|| Arc::<str>::from(topic))?;
         for number in numbers.split(',') {

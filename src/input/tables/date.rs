@@ -4,9 +4,7 @@ use crate::log::{Timestamp, month};
 
 /// The time in milliseconds. The year comes first, or else the weekday does and the month has its English name.
 pub(super) fn parse(words: &[&str]) -> Option<i64> {
-    let at = words
-        .iter()
-        .position(|word| word.matches(':').count() == 2)?;
+    let at = words.iter().position(|word| word.matches(':').count() == 2)?;
     let (before, after) = words.split_at_checked(at)?;
     let (time, after) = after.split_first()?;
     let is_year = |word: &&str| number(word).is_some_and(|year| (1_970..10_000).contains(&year));

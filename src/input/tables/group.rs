@@ -114,10 +114,7 @@ impl Group {
         let mut members = self.member_rows.clone();
         members.sort_by(|one, other| one.id.cmp(&other.id));
         members.dedup_by(|one, other| one.id == other.id);
-        for member in members
-            .iter_mut()
-            .filter(|member| member.assignment.is_empty())
-        {
+        for member in members.iter_mut().filter(|member| member.assignment.is_empty()) {
             member.assignment = owners.remove(&member.id).unwrap_or_default().assignment;
         }
         members
@@ -155,28 +152,19 @@ impl Group {
     #[must_use]
     pub fn partitions_without_lag(&self) -> u32 {
         u32_of(
-            self.offsets
-                .iter()
-                .filter(|row| row.partition.is_some() && row.lag.is_none())
-                .count(),
+            self.offsets.iter().filter(|row| row.partition.is_some() && row.lag.is_none()).count(),
         )
     }
 
     /// The number of partitions of each topic that a member consumes, as far as the rows show.
     #[must_use]
     pub fn consumed_topics(&self) -> BTreeMap<Arc<str>, u32> {
-        let owned: Vec<_> = self
-            .members()
-            .into_iter()
-            .flat_map(|member| member.assignment)
-            .collect();
+        let owned: Vec<_> =
+            self.members().into_iter().flat_map(|member| member.assignment).collect();
         let names: BTreeSet<_> = owned.iter().map(|(topic, _)| topic).collect();
         let described = self.offsets.iter().flat_map(|row| &row.partition);
         let mut topics = BTreeMap::<Arc<str>, u32>::new();
-        for (topic, index) in described
-            .chain(&owned)
-            .filter(|(topic, _)| names.contains(topic))
-        {
+        for (topic, index) in described.chain(&owned).filter(|(topic, _)| names.contains(topic)) {
             let count = topics.entry(topic.clone()).or_default();
             *count = index.saturating_add(1).max(*count);
         }
@@ -214,9 +202,7 @@ impl Group {
     pub fn is_stopped(&self) -> bool {
         let shows_all_owners = !self.is_partial && !self.lacks_owners && !self.offsets.is_empty();
         let has_no_owner = || self.offsets.iter().all(|row| row.member.is_none());
-        self.member_count()
-            .map_or(shows_all_owners, |count| count == 0)
-            && has_no_owner()
+        self.member_count().map_or(shows_all_owners, |count| count == 0) && has_no_owner()
     }
 
     /// Whether the tables show that it has no members, and have no row of it.
@@ -390,7 +376,5 @@ impl Group {
 
 /// Neighbouring rows mostly repeat a name.
 fn shared(name: &str, above: Option<&Arc<str>>) -> Arc<str> {
-    above
-        .filter(|above| ***above == *name)
-        .map_or_else(|| name.into(), Arc::clone)
+    above.filter(|above| ***above == *name).map_or_else(|| name.into(), Arc::clone)
 }

@@ -105,10 +105,8 @@ impl Header {
         let mut names = line.split_whitespace();
         let is_start = matches!(
             (names.next()?, names.next()?),
-            (
-                "GROUP",
-                "TOPIC" | "CONSUMER-ID" | "COORDINATOR" | "STATE" | "TYPE"
-            ) | ("TOPIC", "PARTITION")
+            ("GROUP", "TOPIC" | "CONSUMER-ID" | "COORDINATOR" | "STATE" | "TYPE")
+                | ("TOPIC", "PARTITION")
                 | ("CONSUMER-ID", "HOST")
                 | ("COORDINATOR", "(ID)")
                 | ("BROKER", "GROUP")
@@ -201,9 +199,7 @@ pub(super) fn starts_with_headings(line: &str) -> bool {
 pub(super) fn words(line: &str) -> impl Iterator<Item = (usize, &str)> {
     let start = line.as_ptr().addr();
     // Most of a table is padding, which is skipped faster as bytes.
-    let words = line
-        .split_ascii_whitespace()
-        .flat_map(str::split_whitespace);
+    let words = line.split_ascii_whitespace().flat_map(str::split_whitespace);
     words.map(move |word| (word.as_ptr().addr() - start, word))
 }
 

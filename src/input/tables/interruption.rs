@@ -35,20 +35,13 @@ const STARTS: [&str; 7] = [
     "Exception in thread \"main\"",
 ];
 /// kubectl's other log messages also appear in complete output.
-const STREAM_ERRORS: [&str; 4] = [
-    "unexpected EOF",
-    "connection reset",
-    "broken pipe",
-    "close 1006",
-];
+const STREAM_ERRORS: [&str; 4] =
+    ["unexpected EOF", "connection reset", "broken pipe", "close 1006"];
 
 /// Whether the line reports an interruption, provided that it follows output.
 pub(super) fn is_interruption(line: &str) -> bool {
     let line = &*with_plain_spaces(line);
-    PHRASES
-        .iter()
-        .chain(&STARTS)
-        .any(|start| line.starts_with(start))
+    PHRASES.iter().chain(&STARTS).any(|start| line.starts_with(start))
         || line.ends_with(" closed by remote host.")
         || is_klog(line.as_bytes()) && STREAM_ERRORS.iter().any(|error| line.contains(error))
         || is_signal(line)
@@ -63,10 +56,8 @@ pub(super) fn contains_transport_error(line: &str) -> bool {
 
 /// Whether a text is all that a command wrote which died before its output: an error, perhaps below a time or the command.
 pub(crate) fn is_only_interruption(text: &str) -> bool {
-    let mut lines = text
-        .lines()
-        .map(|line| with_plain_spaces(line.trim()))
-        .filter(|line| !line.is_empty());
+    let mut lines =
+        text.lines().map(|line| with_plain_spaces(line.trim())).filter(|line| !line.is_empty());
     let is_error = |line: &str| is_interruption(line) || contains_transport_error(line);
     let first = lines.find(|line| is_error(line) || !is_command(line) && time(line).is_none());
     first.is_some_and(|line| is_error(&line)) && lines.all(|line| is_error(&line))

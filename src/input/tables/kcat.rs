@@ -45,12 +45,8 @@ impl<'a> Metadata<'a> {
 
 /// Rewrites `0, leader 1, replicas: 1,2, isrs: 1,2[, error]` as `kafka-topics` prints it.
 pub(super) fn as_described(topic: &str, partition: &str) -> String {
-    let names = [
-        ("", "Partition"),
-        ("leader", "Leader"),
-        ("replicas:", "Replicas"),
-        ("isrs:", "Isr"),
-    ];
+    let names =
+        [("", "Partition"), ("leader", "Leader"), ("replicas:", "Replicas"), ("isrs:", "Isr")];
     let mut line = format!("Topic: {topic}");
     for ((own, name), field) in names.into_iter().zip(partition.split(", ")) {
         if let Some(value) = field.strip_prefix(own) {

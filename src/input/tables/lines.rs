@@ -35,10 +35,7 @@ pub fn is_table(text: &str) -> bool {
             || remark(line).is_some()
             || failure(line).is_some()
             || may_be_summary && matches!(Summary::parse(line), Some(Summary::Coordinator(_)))
-            || matches!(
-                Metadata::parse(line),
-                Some(Metadata::Start | Metadata::Topic { .. })
-            )
+            || matches!(Metadata::parse(line), Some(Metadata::Start | Metadata::Topic { .. }))
             || is_command(line) && Command::parse(line).is_list
     })
 }
@@ -69,11 +66,7 @@ pub(super) fn looks_like_list(name: &str, text: &str) -> bool {
 }
 
 pub(super) fn is_list_name(path: &str) -> bool {
-    let name = path
-        .rsplit(['/', '\\'])
-        .next()
-        .unwrap_or(path)
-        .to_lowercase();
+    let name = path.rsplit(['/', '\\']).next().unwrap_or(path).to_lowercase();
     name.contains("list") || name.contains("group")
 }
 
@@ -88,8 +81,7 @@ pub(super) fn is_sentence(line: &str) -> bool {
 /// Tells ids from prose, and from rows: most are one word, and few have sentence punctuation.
 pub(super) fn are_group_ids(lines: &[&str], may_be_short: bool) -> bool {
     let is_id = |line: &&str| {
-        line.chars()
-            .all(|ch| ch.is_alphanumeric() || " -_.:@/$#+{}".contains(ch))
+        line.chars().all(|ch| ch.is_alphanumeric() || " -_.:@/$#+{}".contains(ch))
             && !is_sentence(line)
             && !line.contains("  ")
             && line.split(' ').count() <= 4
@@ -111,9 +103,7 @@ pub(super) fn is_comment(line: &str, row_start: &str) -> bool {
     is_text
         && words.first() != Some(&row_start)
         && !words.iter().any(is_number)
-        && !["  ", "\t", "|", ", -", "...", "…", "Topic:"]
-            .iter()
-            .any(|mark| line.contains(mark))
+        && !["  ", "\t", "|", ", -", "...", "…", "Topic:"].iter().any(|mark| line.contains(mark))
 }
 
 /// The time in milliseconds of a log's prefix, of the output of `date`, or of the title of `watch`.
@@ -133,8 +123,7 @@ pub(super) fn time(line: &str) -> Option<i64> {
     };
     let dated = |text: &str| Timestamp::find(text).filter(|time| time.has_date);
     let time = dated(&words.join(" ")).or_else(|| dated(&reordered?));
-    time.map(|time| time.ms)
-        .or_else(|| super::date::parse(words))
+    time.map(|time| time.ms).or_else(|| super::date::parse(words))
 }
 
 /// The group and state of a sentence that the tool prints above a table.
@@ -143,12 +132,9 @@ pub(super) fn remark(line: &str) -> Option<(&str, &'static str)> {
         .trim_start_matches("Warning: ")
         .strip_prefix("Consumer group '")
         .or_else(|| line.strip_prefix("Error: Streams group '"))?;
-    [
-        ("' has no active members.", "Empty"),
-        ("' is rebalancing.", REBALANCING),
-    ]
-    .into_iter()
-    .find_map(|(end, state)| Some((rest.strip_suffix(end)?, state)))
+    [("' has no active members.", "Empty"), ("' is rebalancing.", REBALANCING)]
+        .into_iter()
+        .find_map(|(end, state)| Some((rest.strip_suffix(end)?, state)))
 }
 
 /// The fixed start of a tool's error message.
@@ -162,22 +148,14 @@ pub(super) fn failure(line: &str) -> Option<&'static str> {
         "Error: Consumer group ",
         "Error: The consumer group ",
     ];
-    starts
-        .map(str::trim_end)
-        .into_iter()
-        .find(|start| line.starts_with(start))
+    starts.map(str::trim_end).into_iter().find(|start| line.starts_with(start))
 }
 
 /// The broker and its address, from an error such as `… on HOST:PORT (id: 2 rack: null): Timed out waiting for a node assignment`.
 pub(super) fn unreachable(error: &str) -> Option<(u32, String)> {
     let (start, rest) = error.split_once(" (id: ")?;
-    let (id, address) = (
-        rest.split(' ').next()?.parse().ok()?,
-        start.rsplit(' ').next()?,
-    );
-    error
-        .contains("TimeoutException")
-        .then(|| (id, address.to_owned()))
+    let (id, address) = (rest.split(' ').next()?.parse().ok()?, start.rsplit(' ').next()?);
+    error.contains("TimeoutException").then(|| (id, address.to_owned()))
 }
 
 /// Whether the line is a message of the JVM, a logger or kubectl, or a rule.
@@ -207,23 +185,17 @@ pub(super) fn is_noise(line: &str) -> bool {
 
 /// Whether the line is output of the shell's `time`.
 fn is_timing(line: &str) -> bool {
-    line.split_once(char::is_whitespace)
-        .is_some_and(|(name, time)| {
-            ["real", "user", "sys"].contains(&name)
-                && time.ends_with('s')
-                && time
-                    .trim_start()
-                    .starts_with(|ch: char| ch.is_ascii_digit())
-        })
+    line.split_once(char::is_whitespace).is_some_and(|(name, time)| {
+        ["real", "user", "sys"].contains(&name)
+            && time.ends_with('s')
+            && time.trim_start().starts_with(|ch: char| ch.is_ascii_digit())
+    })
 }
 
 /// Whether a line of a list is a class name such as Scala's `com.acme.Job$`, and not a prompt.
 pub(super) fn is_class_name(line: &str) -> bool {
     let is_name = |name: &str| {
-        !name.is_empty()
-            && name
-                .chars()
-                .all(|ch| ch.is_alphanumeric() || "._".contains(ch))
+        !name.is_empty() && name.chars().all(|ch| ch.is_alphanumeric() || "._".contains(ch))
     };
     line.strip_suffix('$').is_some_and(is_name)
 }
@@ -262,25 +234,16 @@ pub(super) struct Command {
 
 impl Command {
     pub fn parse(line: &str) -> Self {
-        let arguments = line
-            .split_once("kafka-consumer-groups")
-            .map(|(_, rest)| rest);
+        let arguments = line.split_once("kafka-consumer-groups").map(|(_, rest)| rest);
         let Some(arguments) = arguments else {
             let filters = line
                 .split_once("rpk group list")
                 .or_else(|| line.split_once("kafka-groups"))
                 .map_or("", |(_, rest)| rest);
             return Self {
-                is_filtered: [
-                    "|",
-                    " -s",
-                    " --s",
-                    " --consumer",
-                    " --group-type",
-                    " --protocol",
-                ]
-                .iter()
-                .any(|mark| filters.contains(mark)),
+                is_filtered: ["|", " -s", " --s", " --consumer", " --group-type", " --protocol"]
+                    .iter()
+                    .any(|mark| filters.contains(mark)),
                 ..Self::default()
             };
         };
@@ -313,14 +276,9 @@ impl Command {
 }
 
 fn value_of<'a>(arguments: &'a str, option: &str) -> Option<&'a str> {
-    let rest = arguments
-        .split_once(option)?
-        .1
-        .strip_prefix([' ', '='])?
-        .trim_start();
-    let quoted = ['"', '\'']
-        .into_iter()
-        .find_map(|quote| rest.strip_prefix(quote)?.split(quote).next());
+    let rest = arguments.split_once(option)?.1.strip_prefix([' ', '='])?.trim_start();
+    let quoted =
+        ['"', '\''].into_iter().find_map(|quote| rest.strip_prefix(quote)?.split(quote).next());
     let word = rest.split_whitespace().next();
     quoted.or(word.filter(|word| !word.starts_with('-') && !word.contains('>')))
 }

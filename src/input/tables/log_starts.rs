@@ -14,10 +14,7 @@ pub(super) fn read(text: &str) -> BTreeMap<(Arc<str>, u32), u64> {
     let rows = text.lines().filter_map(|line| {
         let (topic, numbers) = line.trim().split_once(':')?;
         let (partition, offset) = numbers.split_once(':')?;
-        Some((
-            (topic.into(), partition.parse().ok()?),
-            offset.parse().ok()?,
-        ))
+        Some(((topic.into(), partition.parse().ok()?), offset.parse().ok()?))
     });
     rows.collect()
 }

@@ -97,11 +97,7 @@ pub struct NamedText<'a> {
 
 impl<'a> NamedText<'a> {
     pub fn new(path: &str, text: impl Into<Cow<'a, str>>) -> Self {
-        Self {
-            path: path.to_owned(),
-            label: path.to_owned(),
-            text: text.into(),
-        }
+        Self { path: path.to_owned(), label: path.to_owned(), text: text.into() }
     }
 
     fn of(file: &'a File) -> Self {
@@ -135,9 +131,7 @@ impl Tables {
     pub fn read<'a>(
         files: impl IntoIterator<Item = (&'a str, &'a str)>,
     ) -> Result<Self, TableError> {
-        let files = files
-            .into_iter()
-            .map(|(name, text)| NamedText::new(name, text));
+        let files = files.into_iter().map(|(name, text)| NamedText::new(name, text));
         Ok(Self::read_texts(files.collect(), true)?.0)
     }
 
@@ -173,9 +167,8 @@ impl Tables {
             let manifest = Manifest::parse(&file.text).map_err(refused)?;
             part_times.extend(manifest.locate(&file.path, &paths).map_err(refused)?);
             extras = manifest.extras();
-            missing_error = manifest
-                .has_failed_part()
-                .then(|| refused(keys::MANIFEST_NO_ERROR.into()));
+            missing_error =
+                manifest.has_failed_part().then(|| refused(keys::MANIFEST_NO_ERROR.into()));
         }
         for (index, file) in files.into_iter().enumerate() {
             if is_manifest(&file.path) {
@@ -193,18 +186,13 @@ impl Tables {
         if let Some(error) = missing_error.filter(|_| tables.failures.is_empty()) {
             return Err(error);
         }
-        tables
-            .offsets_topic
-            .take_if(|topic| topic.count.is_none() && topic.partitions.is_empty());
+        tables.offsets_topic.take_if(|topic| topic.count.is_none() && topic.partitions.is_empty());
         let gap = tables.offsets_topic.as_ref().and_then(OffsetsTopic::gap);
         tables.unread.extend(gap);
         let cut_quorum = extras.quorum.take_if(|quorum| quorum.leader().is_none());
         (tables.unread)
             .extend(cut_quorum.map(|quorum| quorum.at.error(keys::TABLES_QUORUM_CUT.into())));
-        let status = extras
-            .quorum_status
-            .take()
-            .filter(|_| extras.quorum.is_none());
+        let status = extras.quorum_status.take().filter(|_| extras.quorum.is_none());
         (tables.unread).extend(status.map(|at| at.error(keys::TABLES_QUORUM_STATUS.into())));
         (tables.unread).extend(extras.topics.values().filter_map(OffsetsTopic::gap));
         if extras.has_all_topics {
@@ -222,11 +210,7 @@ impl Tables {
         extras.are_streams_listed &= tables.has_all_groups;
         extras.date_quorum_call();
         // An empty description shows nothing of the replicas.
-        for call in extras
-            .calls
-            .iter_mut()
-            .filter(|call| call.tool == Tool::Topics)
-        {
+        for call in extras.calls.iter_mut().filter(|call| call.tool == Tool::Topics) {
             call.is_answered &= tables.offsets_topic.is_some() || !extras.topics.is_empty();
         }
         let shows_controllers =
@@ -297,17 +281,13 @@ impl Tables {
     /// The description of `__consumer_offsets`, if it has every partition.
     #[must_use]
     pub fn whole_topic(&self) -> Option<&OffsetsTopic> {
-        self.offsets_topic
-            .as_ref()
-            .filter(|topic| topic.is_complete())
+        self.offsets_topic.as_ref().filter(|topic| topic.is_complete())
     }
 
     /// The offsets partitions that were read, in order.
     #[must_use]
     pub fn partitions(&self) -> &[OffsetsPartition] {
-        self.offsets_topic
-            .as_ref()
-            .map_or(&[], |topic| &topic.partitions)
+        self.offsets_topic.as_ref().map_or(&[], |topic| &topic.partitions)
     }
 
     /// The offsets partition of any group id.
@@ -320,8 +300,7 @@ impl Tables {
     /// The description of a group's offsets partition.
     #[must_use]
     pub fn offsets_partition(&self, group: &str) -> Option<&OffsetsPartition> {
-        self.described(self.partition_of(group))
-            .filter(|_| group != UNNAMED_GROUP)
+        self.described(self.partition_of(group)).filter(|_| group != UNNAMED_GROUP)
     }
 
     /// Like [`Self::offsets_partition`], without the search for the group.
@@ -332,16 +311,13 @@ impl Tables {
 
     fn described(&self, partition: u32) -> Option<&OffsetsPartition> {
         let topic = self.offsets_topic.as_ref();
-        topic
-            .filter(|topic| topic.count.is_some())?
-            .partition(partition)
+        topic.filter(|topic| topic.count.is_some())?.partition(partition)
     }
 
     /// Like [`Self::coordinator`], without the search for the group.
     #[must_use]
     pub fn coordinator_of(&self, group: &Group) -> Option<u32> {
-        self.offsets_partition_of(group)
-            .map_or(group.coordinator, |row| row.leader)
+        self.offsets_partition_of(group).map_or(group.coordinator, |row| row.leader)
     }
 
     /// The leader of the group's offsets partition or, without that table, the broker that
@@ -358,10 +334,7 @@ impl Tables {
     #[must_use]
     pub fn brokers(&self) -> BTreeSet<u32> {
         let replicas = self.partitions().iter().flat_map(|row| &row.replicas);
-        let coordinators = self
-            .groups
-            .values()
-            .filter_map(|group| self.coordinator_of(group));
+        let coordinators = self.groups.values().filter_map(|group| self.coordinator_of(group));
         let known = replicas.chain(&self.listed_brokers).copied();
         known.chain(coordinators).collect()
     }
@@ -394,32 +367,19 @@ impl Tables {
         let (header, line) = above
             .filter_map(|line| Some((header::Header::parse(&line.text)?, line.text)))
             .last()?;
-        let cells = header
-            .row(self.line(at))?
-            .0
-            .into_iter()
-            .map(|(_, cell)| cell);
-        Some(
-            line.split_whitespace()
-                .map(str::to_owned)
-                .zip(cells)
-                .collect(),
-        )
+        let cells = header.row(self.line(at))?.0.into_iter().map(|(_, cell)| cell);
+        Some(line.split_whitespace().map(str::to_owned).zip(cells).collect())
     }
 
     fn text_of(&self, at: &Location) -> &str {
         let file = self.files.iter().find(|file| *file.path == *at.file);
-        file.and_then(|file| file.text.as_deref())
-            .unwrap_or_default()
+        file.and_then(|file| file.text.as_deref()).unwrap_or_default()
     }
 }
 
 impl Location {
     fn start_of(file: &str) -> Self {
-        Self {
-            file: file.into(),
-            line: 1,
-        }
+        Self { file: file.into(), line: 1 }
     }
 
     /// Prefixes a message with the file and line.
@@ -432,10 +392,7 @@ impl Location {
     }
 
     fn error(&self, reason: Message) -> TableError {
-        TableError {
-            at: self.clone(),
-            reason,
-        }
+        TableError { at: self.clone(), reason }
     }
 }
 

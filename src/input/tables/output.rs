@@ -6,10 +6,7 @@ use super::lines::{failure, is_table, remark};
 use super::{Group, Tables};
 
 const NO_GROUP: [&str; 2] = ["' does not exist", "GroupIdNotFoundException"];
-const FIRST_CALLS: [&str; 2] = [
-    "Failed to find brokers to send ListGroups",
-    "Call: listTopics",
-];
+const FIRST_CALLS: [&str; 2] = ["Failed to find brokers to send ListGroups", "Call: listTopics"];
 
 /// The facts in the standard output and error of one call.
 #[derive(Debug, Default, PartialEq, Eq, Serialize)]

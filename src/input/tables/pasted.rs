@@ -66,10 +66,7 @@ impl<'a> Lines<'a> {
         }
         let (line, rest) = self.split()?;
         let text = line.trim_ascii_end();
-        let is_plain = text
-            .bytes()
-            .next()
-            .is_none_or(|first| first.is_ascii_alphanumeric())
+        let is_plain = text.bytes().next().is_none_or(|first| first.is_ascii_alphanumeric())
             && !text.ends_with(|last: char| last.is_ascii_control())
             && text.is_ascii()
             && memchr::memchr3(b'\t', b'`', b'}', text.as_bytes()).is_none();
@@ -119,9 +116,7 @@ pub(super) fn cleaned(text: &str) -> Cow<'_, str> {
 pub(super) fn with_plain_spaces(text: &str) -> Cow<'_, str> {
     match text.is_ascii() {
         true => text.into(),
-        false => text
-            .replace(|ch: char| !ch.is_ascii() && ch.is_whitespace(), " ")
-            .into(),
+        false => text.replace(|ch: char| !ch.is_ascii() && ch.is_whitespace(), " ").into(),
     }
 }
 
@@ -148,13 +143,7 @@ impl Markup {
         if has_fence {
             self.delimiter = None;
         }
-        Line {
-            number,
-            text,
-            prefix,
-            has_fence,
-            is_quoted,
-        }
+        Line { number, text, prefix, has_fence, is_quoted }
     }
 
     fn prefix_length(&self, line: &str) -> usize {
@@ -211,8 +200,7 @@ pub(super) const UNREAD_ROW: &str = "[…]";
 fn trimmed(line: &str) -> &str {
     let is_blank =
         |ch: char| ch.is_whitespace() || matches!(ch, '\u{feff}' | '\u{200b}' | '\u{1a}');
-    line.trim_start_matches(|ch| is_blank(ch) || ch == '>')
-        .trim_end_matches(is_blank)
+    line.trim_start_matches(|ch| is_blank(ch) || ch == '>').trim_end_matches(is_blank)
 }
 
 /// What precedes the start of a tool's output in the line: nothing, or a prefix with punctuation.
@@ -257,12 +245,8 @@ fn is_tool_output(line: &str) -> bool {
 /// The start of the text up to a time, or to the bar after a container's name.
 fn log_prefix(text: &str) -> Option<&str> {
     let is_end = |word: &str| word == "|" || word.matches(':').count() >= 2 && !word.contains('/');
-    let (start, word) = words(text)
-        .take(4)
-        .filter(|(_, word)| is_end(word))
-        .last()?;
-    text.get(..start + word.len())
-        .filter(|prefix| !prefix.starts_with('|'))
+    let (start, word) = words(text).take(4).filter(|(_, word)| is_end(word)).last()?;
+    text.get(..start + word.len()).filter(|prefix| !prefix.starts_with('|'))
 }
 
 fn punctuation(word: &str) -> String {
@@ -273,8 +257,7 @@ fn punctuation(word: &str) -> String {
 fn delimited_header(line: &str) -> Option<(char, usize, String)> {
     let name = line.trim_start_matches(['|', '│', '"', '*', '`', ' ']);
     let is_first = |first: &&str| {
-        name.get(..first.len())
-            .is_some_and(|start| start.eq_ignore_ascii_case(first))
+        name.get(..first.len()).is_some_and(|start| start.eq_ignore_ascii_case(first))
     };
     FIRST_HEADINGS.into_iter().find(is_first)?;
     let delimiter = name
@@ -289,14 +272,8 @@ fn delimited_header(line: &str) -> Option<(char, usize, String)> {
     {
         return (delimiter != '\t').then_some((delimiter, headings.len(), header));
     }
-    headings
-        .iter_mut()
-        .for_each(|name| *name = name.to_uppercase());
-    if delimiter == '\t'
-        && headings
-            .iter()
-            .any(|name| name == "-" || name.contains("  "))
-    {
+    headings.iter_mut().for_each(|name| *name = name.to_uppercase());
+    if delimiter == '\t' && headings.iter().any(|name| name == "-" || name.contains("  ")) {
         return None;
     }
     for heading in headings.iter_mut().filter(|name| !name.ends_with("(ID)")) {

@@ -61,16 +61,11 @@ impl QuorumFailure {
         let exceptions = [
             ("ClusterAuthorizationException", Self::Denied),
             ("UnsupportedVersionException", Self::Unsupported),
-            (
-                "TimeoutException: Call(callName=describeMetadataQuorum",
-                Self::Unanswered,
-            ),
+            ("TimeoutException: Call(callName=describeMetadataQuorum", Self::Unanswered),
             ("TimeoutException: The request timed out", Self::Unanswered),
             ("TimeoutException", Self::TimedOut),
         ];
-        exceptions
-            .into_iter()
-            .find(|(words, _)| text.contains(words))
+        exceptions.into_iter().find(|(words, _)| text.contains(words))
     }
 }
 
@@ -100,26 +95,13 @@ impl Quorum {
     pub(super) fn add(&mut self, row: &str) -> Option<()> {
         // With `--human-readable`, a time is an age such as "7 ms ago".
         let sign = if row.contains("ms ago") { -1 } else { 1 };
-        let cells = row
-            .split_whitespace()
-            .filter(|word| !["ms", "ago"].contains(word));
+        let cells = row.split_whitespace().filter(|word| !["ms", "ago"].contains(word));
         let cells = Vec::from_iter(cells);
-        let [
-            id,
-            ref directory @ ..,
-            end,
-            _lag,
-            _fetched,
-            caught_up,
-            status,
-        ] = *cells
-        else {
+        let [id, ref directory @ .., end, _lag, _fetched, caught_up, status] = *cells else {
             return None;
         };
         let id = id.parse().ok()?;
-        let directory = directory
-            .first()
-            .filter(|uuid| uuid.contains(|ch| ch != 'A'));
+        let directory = directory.first().filter(|uuid| uuid.contains(|ch| ch != 'A'));
         let directory = directory.map(|uuid| (*uuid).to_owned());
         let time: i64 = caught_up.parse().ok()?;
         let voter = Voter {

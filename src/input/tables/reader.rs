@@ -60,10 +60,7 @@ pub(super) fn read(
         has_all_topics,
         has_only_rows: lists_under_replicated && is_part,
         at: start.clone(),
-        kept: Kept {
-            text: keeps_text.then(|| String::with_capacity(text.len())),
-            lines: 0,
-        },
+        kept: Kept { text: keeps_text.then(|| String::with_capacity(text.len())), lines: 0 },
         masks,
         command: Command::default(),
         is_list_file: (is_list_part || !is_part)
@@ -98,9 +95,7 @@ pub(super) fn read(
     } else if kept.lines == 0 && !is_part {
         return Err(start.error(Message::new(keys::TABLES_NOTHING)));
     }
-    tables
-        .files
-        .push(File::new(&file.label, kept.text.unwrap_or_default()));
+    tables.files.push(File::new(&file.label, kept.text.unwrap_or_default()));
     Ok(())
 }
 
@@ -246,10 +241,7 @@ impl<'a> Reader<'_, 'a> {
         if quorum::is_header(line) {
             self.end_table();
             self.command = Command::default();
-            self.extras.quorum = Some(Quorum {
-                at: self.at.clone(),
-                ..Quorum::default()
-            });
+            self.extras.quorum = Some(Quorum { at: self.at.clone(), ..Quorum::default() });
             self.is_in_quorum = true;
             return true;
         }
@@ -297,11 +289,7 @@ impl<'a> Reader<'_, 'a> {
         } else if self.has_only_rows && !lines::is_noise(&line) {
             self.keep("Topic:");
             self.skip(keys::TABLES_TOPIC_ROW.into());
-        } else if self
-            .table
-            .as_ref()
-            .is_some_and(|table| table.has_form_of_row(&line))
-        {
+        } else if self.table.as_ref().is_some_and(|table| table.has_form_of_row(&line)) {
             self.paragraph.push((self.at.clone(), line));
         } else if lines::is_prompt(&line) && !(self.is_in_list() && lines::is_class_name(&line)) {
             self.start_command(&line);
@@ -332,9 +320,7 @@ impl<'a> Reader<'_, 'a> {
     }
 
     fn has_failed_early(&self) -> bool {
-        self.early_error
-            .as_ref()
-            .is_some_and(|at| self.kept.lines < at.line)
+        self.early_error.as_ref().is_some_and(|at| self.kept.lines < at.line)
     }
 
     fn end_invocation(&mut self) {
@@ -360,11 +346,7 @@ impl<'a> Reader<'_, 'a> {
             || !self.remarked.is_empty()
             || self.summarized.is_some()
             || self.is_in_list() && !self.paragraph.is_empty();
-        has_started
-            && !self
-                .paragraph
-                .last()
-                .is_some_and(|(_, line)| line.ends_with(':'))
+        has_started && !self.paragraph.last().is_some_and(|(_, line)| line.ends_with(':'))
     }
 
     const fn is_in_list(&self) -> bool {
@@ -382,9 +364,7 @@ impl<'a> Reader<'_, 'a> {
         // Words without a command may be a list, a signature or a password, but are no cut rows.
         let texts: Vec<_> = paragraph.iter().map(|(_, line)| &**line).collect();
         let are_words = lines::are_group_ids(&texts, false)
-            && !texts
-                .iter()
-                .any(|line| line.contains("  ") || line.matches(' ').count() > 1);
+            && !texts.iter().any(|line| line.contains("  ") || line.matches(' ').count() > 1);
         for (at, line) in paragraph {
             match self.damage(&line).filter(|_| !are_words) {
                 Some((reason, kept)) => {
@@ -455,10 +435,10 @@ fn joined(line: &Line<'_>, next: &Line<'_>) -> Option<String> {
 }
 
 fn group<'t>(tables: &'t mut Tables, id: &str, at: &Location) -> &'t mut Group {
-    tables.groups.entry(id.to_owned()).or_insert_with(|| Group {
-        at: at.clone(),
-        ..Group::default()
-    })
+    tables
+        .groups
+        .entry(id.to_owned())
+        .or_insert_with(|| Group { at: at.clone(), ..Group::default() })
 }
 
 fn usual_row(line: &str) -> Option<Row<'_>> {

@@ -52,11 +52,7 @@ impl Redaction {
 
     fn extras(&mut self, extras: &mut Extras) {
         extras.source = None;
-        let settings = extras
-            .broker_settings
-            .iter_mut()
-            .flatten()
-            .flat_map(|(_, own)| own);
+        let settings = extras.broker_settings.iter_mut().flatten().flat_map(|(_, own)| own);
         for (name, value) in settings.filter(|(_, value)| !is_anonymous(value)) {
             *value = self.of("value", &without_node_addresses(name, value));
         }
@@ -75,14 +71,10 @@ impl Redaction {
             extras.topics.insert(self.of("topic", &name).into(), topic);
         }
         for ((topic, index), offset) in std::mem::take(&mut extras.log_starts) {
-            extras
-                .log_starts
-                .insert((self.of("topic", &topic).into(), index), offset);
+            extras.log_starts.insert((self.of("topic", &topic).into(), index), offset);
         }
         let earlier = extras.earlier.iter();
-        extras.earlier = earlier
-            .map(|(id, progress)| (self.of("group", id), *progress))
-            .collect();
+        extras.earlier = earlier.map(|(id, progress)| (self.of("group", id), *progress)).collect();
         let streams = extras.streams_without_offsets.iter();
         extras.streams_without_offsets = streams.map(|id| self.of("group", id)).collect();
     }
@@ -91,10 +83,7 @@ impl Redaction {
         for at in group.rebalance_warning.iter_mut().chain([&mut group.at]) {
             self.location(at);
         }
-        let custom = group
-            .assignor
-            .as_mut()
-            .filter(|name| Assignor::from_name(name).is_none());
+        let custom = group.assignor.as_mut().filter(|name| Assignor::from_name(name).is_none());
         if let Some(name) = custom {
             *name = self.of("assignor", name);
         }
@@ -104,10 +93,7 @@ impl Redaction {
             if let Some(id) = &mut member.instance_id {
                 *id = self.of("instance", id);
             }
-            self.replace(
-                "topic",
-                member.assignment.iter_mut().map(|(topic, _)| topic),
-            );
+            self.replace("topic", member.assignment.iter_mut().map(|(topic, _)| topic));
         }
         for row in &mut group.offsets {
             self.location(&mut row.at);
@@ -169,9 +155,7 @@ impl Tables {
         for (topic, count) in std::mem::take(&mut copy.topics) {
             copy.topics.insert(names.of("topic", &topic), count);
         }
-        copy.offsets_topic
-            .iter_mut()
-            .for_each(|topic| names.topic(topic));
+        copy.offsets_topic.iter_mut().for_each(|topic| names.topic(topic));
         for (topic, at) in std::mem::take(&mut copy.replaced_topics) {
             let name = match &*topic {
                 OFFSETS_TOPIC => topic,

@@ -33,9 +33,7 @@ impl<'a> Summary<'a> {
 
 /// The id in the summary's first line. Only the next line shows that it is a summary.
 pub(super) fn group_id(line: &str) -> Option<&str> {
-    let id = line
-        .strip_prefix("GROUP")?
-        .strip_prefix(char::is_whitespace)?;
+    let id = line.strip_prefix("GROUP")?.strip_prefix(char::is_whitespace)?;
     Some(id.trim_start()).filter(|id| !id.contains("  ") && !id.contains('\t'))
 }
 

@@ -51,9 +51,7 @@ pub struct ReplicaRoles {
 impl ReplicaRoles {
     fn parse(fields: &Fields<'_>) -> Self {
         let (mut observers, offline) = (
-            ["Observers", "LiveObservers"]
-                .map(|name| fields.optional_brokers(name))
-                .concat(),
+            ["Observers", "LiveObservers"].map(|name| fields.optional_brokers(name)).concat(),
             fields.optional_brokers("Offline"),
         );
         observers.retain(|id| !offline.contains(id));
@@ -120,11 +118,8 @@ impl OffsetsTopic {
 
     /// Replaces the values of its settings that can hold a name.
     pub(super) fn hide_settings(&mut self, mut pseudonym: impl FnMut(&str) -> String) {
-        const KEYWORDS: [&str; 3] = [
-            "cleanup.policy",
-            "compression.type",
-            "message.timestamp.type",
-        ];
+        const KEYWORDS: [&str; 3] =
+            ["cleanup.policy", "compression.type", "message.timestamp.type"];
         let is_plain =
             |value: &str| value.parse::<bool>().is_ok() || !value.contains(char::is_alphabetic);
         let setting =
@@ -132,26 +127,20 @@ impl OffsetsTopic {
                 true => format!("{name}={value}"),
                 false => format!("{name}={}", pseudonym(&value)),
             };
-        self.settings = self
-            .settings()
-            .map(|all| Vec::from_iter(all.into_iter().map(setting)).join(","));
+        self.settings =
+            self.settings().map(|all| Vec::from_iter(all.into_iter().map(setting)).join(","));
     }
 
     /// A description that starts with a row, such as a filtered one.
     pub(super) fn without_header(at: &Location) -> Self {
-        Self {
-            at: at.clone(),
-            ..Self::default()
-        }
+        Self { at: at.clone(), ..Self::default() }
     }
 
     pub(super) fn new(fields: &Fields<'_>, at: &Location) -> Result<Self, Message> {
         let count = fields.number("PartitionCount")?;
         within_limit(fields, count)?;
         // The number itself may be cut off.
-        fields
-            .get("ReplicationFactor")
-            .ok_or_else(|| invalid("PartitionCount"))?;
+        fields.get("ReplicationFactor").ok_or_else(|| invalid("PartitionCount"))?;
         Ok(Self {
             id: fields.get("TopicId").map(str::to_owned),
             count: Some(NonZeroU32::new(count).ok_or_else(|| invalid("PartitionCount"))?),
@@ -218,8 +207,7 @@ impl OffsetsTopic {
     }
 
     fn position(&self, index: u32) -> Result<usize, usize> {
-        self.partitions
-            .binary_search_by_key(&index, |row| row.index)
+        self.partitions.binary_search_by_key(&index, |row| row.index)
     }
 
     /// Whether every partition was read.
@@ -254,10 +242,7 @@ impl OffsetsTopic {
     pub(super) fn has_state_of(&self, other: &Self) -> bool {
         let (own, others) = (&self.partitions, &other.partitions);
         own.len() == others.len()
-            && own
-                .iter()
-                .zip(others)
-                .all(|(one, other)| one.has_state_of(other))
+            && own.iter().zip(others).all(|(one, other)| one.has_state_of(other))
     }
 }
 
@@ -266,12 +251,8 @@ impl OffsetsPartition {
     fn has_state_of(&self, other: &Self) -> bool {
         let state = |row: &Self| OffsetsPartition {
             at: Location::default(),
-            min_isr: row
-                .min_isr
-                .filter(|_| self.min_isr.and(other.min_isr).is_some()),
-            isr: Vec::from_iter(std::collections::BTreeSet::from_iter(
-                row.isr.iter().copied(),
-            )),
+            min_isr: row.min_isr.filter(|_| self.min_isr.and(other.min_isr).is_some()),
+            isr: Vec::from_iter(std::collections::BTreeSet::from_iter(row.isr.iter().copied())),
             ..row.clone()
         };
         state(self) == state(other)
@@ -289,10 +270,7 @@ impl OffsetsPartition {
         };
         let (mut replicas, isr) = (fields.brokers("Replicas")?, fields.brokers("Isr")?);
         replicas.retain(|id| {
-            isr.contains(id)
-                || !ReplicaRoles::parse(fields)
-                    .optional()
-                    .any(|other| other == id)
+            isr.contains(id) || !ReplicaRoles::parse(fields).optional().any(|other| other == id)
         });
         let is_consistent = !replicas.is_empty()
             && leader.is_none_or(|id| isr.contains(&id))
@@ -305,15 +283,7 @@ impl OffsetsPartition {
             Ok(elr) => (elr, min_isr.map(|min| min.min(u32_of(replicas.len())))),
             Err(_) => (Vec::new(), min_isr),
         };
-        Ok(Self {
-            at: at.clone(),
-            index,
-            leader,
-            replicas,
-            isr,
-            elr,
-            min_isr,
-        })
+        Ok(Self { at: at.clone(), index, leader, replicas, isr, elr, min_isr })
     }
 
     /// Whether its groups can commit and rebalance; `None` if that depends on an unknown
@@ -373,9 +343,7 @@ impl<'a> Fields<'a> {
 
     /// Whether the line has more than a topic's name, which may also occur in prose.
     pub fn is_table(&self) -> bool {
-        ["PartitionCount", "Partition", "TopicId"]
-            .iter()
-            .any(|name| self.get(name).is_some())
+        ["PartitionCount", "Partition", "TopicId"].iter().any(|name| self.get(name).is_some())
     }
 
     /// Whether the line has so many of the tool's fields that it cannot be a log message.
@@ -410,10 +378,8 @@ impl<'a> Fields<'a> {
                 settings().filter_map(|one| one.strip_prefix(*name)?.strip_prefix('='));
             values.any(|replicas| !replicas.is_empty())
         };
-        let names = [
-            "leader.replication.throttled.replicas",
-            "follower.replication.throttled.replicas",
-        ];
+        let names =
+            ["leader.replication.throttled.replicas", "follower.replication.throttled.replicas"];
         names.into_iter().filter(is_set).collect()
     }
 
@@ -433,8 +399,7 @@ impl<'a> Fields<'a> {
             "" => Some(Vec::new()),
             _ => value.split(',').map(|id| id.parse().ok()).collect(),
         });
-        ids.filter(|ids| ids.len() <= REPLICAS_MAX)
-            .ok_or_else(|| invalid(name))
+        ids.filter(|ids| ids.len() <= REPLICAS_MAX).ok_or_else(|| invalid(name))
     }
 }
 
@@ -455,22 +420,12 @@ pub(super) fn rejoined(line: &str, next: &str) -> Option<String> {
     if !line.starts_with("Topic:") || line.contains("Partition:") {
         return None;
     }
-    let fields = [
-        "TopicId:",
-        "PartitionCount:",
-        "ReplicationFactor:",
-        "Configs:",
-    ];
+    let fields = ["TopicId:", "PartitionCount:", "ReplicationFactor:", "Configs:"];
     if fields.iter().any(|field| next.starts_with(field)) {
         return Some(format!("{line} {next}"));
     }
     let is_settings = next.contains('=') && !next.contains(char::is_whitespace);
-    let is_known = [
-        "compression.type=",
-        "cleanup.policy=",
-        "segment.bytes=",
-        "replicas=",
-    ];
+    let is_known = ["compression.type=", "cleanup.policy=", "segment.bytes=", "replicas="];
     (is_settings && line.contains("Configs:") && is_known.iter().any(|name| next.contains(name)))
         .then(|| format!("{line}{next}"))
 }

@@ -24,25 +24,15 @@ fn all_formats_yield_the_same_volume() {
                 None if entry.kind == FileKind::Dir => {
                     (format!("{name}/__cluster/{}/", entry.path), None)
                 }
-                text => (
-                    format!("{name}/__cluster/{}", entry.path),
-                    Some(text.unwrap_or("notes")),
-                ),
+                text => (format!("{name}/__cluster/{}", entry.path), Some(text.unwrap_or("notes"))),
             })
             .collect();
         assert!(read_all(&gzip(&tar)).unwrap() == entries, "{name}.tar.gz");
-        let without_time = |entry: &Entry| Entry {
-            modified_ms: None,
-            ..entry.clone()
-        };
+        let without_time = |entry: &Entry| Entry { modified_ms: None, ..entry.clone() };
         let entries: Vec<_> = entries.iter().map(without_time).collect();
         assert!(read_all(&zip(&files)).unwrap() == entries, "{name}.zip");
         // No directory entries, and extra data before and after the archive.
-        let alone: Vec<_> = files
-            .iter()
-            .filter(|(_, text)| text.is_some())
-            .cloned()
-            .collect();
+        let alone: Vec<_> = files.iter().filter(|(_, text)| text.is_some()).cloned().collect();
         let around = [b"#!/bin/sh\n", zip(&alone).as_slice(), b"\n"].concat();
         let only_files = |mut entries: Vec<Entry>| {
             entries.retain(|entry| entry.kind == FileKind::File);
@@ -59,14 +49,8 @@ fn bad_tar_entries_are_reported_and_skipped() {
     let long = format!("__cluster/__consumer_offsets/{}.json", "é".repeat(120));
     tar.file("__cluster/assignment.json", "{}")
         .file("__cluster/credentials.json", "secret")
-        .empty_entry(
-            "/__cluster/__consumer_offsets/absolute.json",
-            EntryType::Regular,
-        )
-        .empty_entry(
-            "__cluster/__consumer_offsets/../../../etc/passwd",
-            EntryType::Regular,
-        )
+        .empty_entry("/__cluster/__consumer_offsets/absolute.json", EntryType::Regular)
+        .empty_entry("__cluster/__consumer_offsets/../../../etc/passwd", EntryType::Regular)
         .empty_entry("../__cluster/txn_state/slot-1.json", EntryType::Regular)
         .empty_entry("../__cluster/txn_state/slot-2.json", EntryType::Regular)
         .file("__cluster/txn_state/slot-2.json", "{}")
@@ -74,21 +58,11 @@ fn bad_tar_entries_are_reported_and_skipped() {
         .empty_entry("__cluster/__consumer_offsets/soft.json", EntryType::Symlink)
         .empty_entry("__cluster/__consumer_offsets/device.json", EntryType::Block)
         .empty_entry("__cluster/__consumer_offsets/pipe.json", EntryType::Fifo)
-        .empty_entry(
-            "__cluster/__consumer_offsets/holes.json",
-            EntryType::GNUSparse,
-        )
+        .empty_entry("__cluster/__consumer_offsets/holes.json", EntryType::GNUSparse)
         .file("__cluster/__consumer_offsets/twice.json", "{}")
         .file("__cluster/__consumer_offsets/twice.json", "[]")
         .file(&long, "{\"offsets\":{}}")
-        .pax(
-            &[
-                ("path", "__cluster/__consumer_offsets/a\nb.json"),
-                ("size", "3"),
-            ],
-            "x",
-            "two",
-        )
+        .pax(&[("path", "__cluster/__consumer_offsets/a\nb.json"), ("size", "3")], "x", "two")
         .pax(
             &[
                 ("GNU.sparse.major", "1"),
@@ -97,11 +71,7 @@ fn bad_tar_entries_are_reported_and_skipped() {
             "x",
             "",
         )
-        .raw(
-            b"././@LongLink",
-            EntryType::GNULongName,
-            &[b'x'; (1 << 20) + 1],
-        )
+        .raw(b"././@LongLink", EntryType::GNULongName, &[b'x'; (1 << 20) + 1])
         .file("__cluster/__consumer_offsets/short.json", "{}")
         .bytes(b"__cluster/__consumer_offsets/caf\xe9.json", b"{}")
         .bytes(b"__cluster/__consumer_offsets/latin.json", b"\xe9")
@@ -127,10 +97,7 @@ fn bad_tar_entries_are_reported_and_skipped() {
             "__consumer_offsets/short.json: LongName { limit: 1048576 }".to_owned(),
             "__consumer_offsets/soft.json: Link".to_owned(),
             "__consumer_offsets/twice.json: Twice".to_owned(),
-            format!(
-                "{} = {{\"offsets\":{{}}}}",
-                long.strip_prefix("__cluster/").unwrap()
-            ),
+            format!("{} = {{\"offsets\":{{}}}}", long.strip_prefix("__cluster/").unwrap()),
             "assignment.json = {}".to_owned(),
             "txn_state/".to_owned(),
             "txn_state/slot-1.json: LeadsOut".to_owned(),
@@ -143,27 +110,14 @@ fn bad_tar_entries_are_reported_and_skipped() {
 fn bad_zip_entries_are_reported_and_skipped() {
     let files = [
         ("__cluster/assignment.json".to_owned(), Some("{}")),
-        (
-            "__cluster/__consumer_offsets/locked.json".to_owned(),
-            Some("{}"),
-        ),
-        (
-            "__cluster/__consumer_offsets/other.json".to_owned(),
-            Some("{}"),
-        ),
-        (
-            "__cluster/__consumer_offsets/torn.json".to_owned(),
-            Some("{}"),
-        ),
-        (
-            "__cluster/__consumer_offsets/fine.json".to_owned(),
-            Some("{}"),
-        ),
+        ("__cluster/__consumer_offsets/locked.json".to_owned(), Some("{}")),
+        ("__cluster/__consumer_offsets/other.json".to_owned(), Some("{}")),
+        ("__cluster/__consumer_offsets/torn.json".to_owned(), Some("{}")),
+        ("__cluster/__consumer_offsets/fine.json".to_owned(), Some("{}")),
     ];
     let mut zip = zip(&files);
-    let directory: Vec<usize> = (0..zip.len() - 4)
-        .filter(|at| zip[*at..].starts_with(b"PK\x01\x02"))
-        .collect();
+    let directory: Vec<usize> =
+        (0..zip.len() - 4).filter(|at| zip[*at..].starts_with(b"PK\x01\x02")).collect();
     assert_eq!(directory.len(), 5);
     zip[directory[1] + 8] |= 1;
     zip[directory[2] + 10] = 93;
@@ -191,15 +145,9 @@ fn limits_are_enforced_and_reported() {
         Ok(entries) => entries.iter().map(line).collect(),
         Err(refusal) => vec![format!("{refusal:?}")],
     };
-    let [folder, a, b] = [
-        "__consumer_offsets/",
-        "__consumer_offsets/a.json",
-        "__consumer_offsets/b.json = {}",
-    ];
-    let file = Limits {
-        file_bytes: 100,
-        ..LIMITS
-    };
+    let [folder, a, b] =
+        ["__consumer_offsets/", "__consumer_offsets/a.json", "__consumer_offsets/b.json = {}"];
+    let file = Limits { file_bytes: 100, ..LIMITS };
     assert_eq!(
         limited(&tar.0, file),
         [
@@ -210,41 +158,18 @@ fn limits_are_enforced_and_reported() {
             "txn_state/slot-0.json = {}"
         ]
     );
-    let total = Limits {
-        total_bytes: 500,
-        ..LIMITS
-    };
-    assert_eq!(
-        limited(&tar.0, total)[1],
-        format!("{a}: Total {{ limit: 500 }}")
-    );
+    let total = Limits { total_bytes: 500, ..LIMITS };
+    assert_eq!(limited(&tar.0, total)[1], format!("{a}: Total {{ limit: 500 }}"));
     let files = Limits { files: 3, ..LIMITS };
     let a = format!("{a} = {}", " ".repeat(600));
-    assert_eq!(
-        limited(&tar.0, files),
-        ["./: Count { limit: 3 }", folder, &a, b]
-    );
+    assert_eq!(limited(&tar.0, files), ["./: Count { limit: 3 }", folder, &a, b]);
     // Exactly the size of the first two entries.
-    let between = Limits {
-        unpacked_bytes: 2560,
-        ..LIMITS
-    };
-    assert_eq!(
-        limited(&gzip(&tar.0), between),
-        ["./: Unpacked { limit: 2560 }", folder, &a, b]
-    );
-    let unpacked = Limits {
-        unpacked_bytes: 2048,
-        ..LIMITS
-    };
+    let between = Limits { unpacked_bytes: 2560, ..LIMITS };
+    assert_eq!(limited(&gzip(&tar.0), between), ["./: Unpacked { limit: 2560 }", folder, &a, b]);
+    let unpacked = Limits { unpacked_bytes: 2048, ..LIMITS };
     assert_eq!(
         limited(&gzip(&tar.0), unpacked),
-        [
-            "./: Unpacked { limit: 2048 }",
-            folder,
-            &a,
-            "__consumer_offsets/b.json: Damaged"
-        ]
+        ["./: Unpacked { limit: 2048 }", folder, &a, "__consumer_offsets/b.json: Damaged"]
     );
 }
 
@@ -255,16 +180,8 @@ fn ignores_gnu_volume_labels() {
     tar.empty_entry("label", EntryType::new(b'V'));
     // A label has an empty size field.
     tar.0[124..136].fill(0);
-    let sum = tar.0[..512]
-        .iter()
-        .map(|byte| u32::from(*byte))
-        .sum::<u32>();
-    let sum = sum
-        - tar.0[148..156]
-            .iter()
-            .map(|byte| u32::from(*byte))
-            .sum::<u32>()
-        + 8 * 32;
+    let sum = tar.0[..512].iter().map(|byte| u32::from(*byte)).sum::<u32>();
+    let sum = sum - tar.0[148..156].iter().map(|byte| u32::from(*byte)).sum::<u32>() + 8 * 32;
     tar.0[148..156].copy_from_slice(format!("{sum:06o}\0 ").as_bytes());
     tar.file("__cluster/assignment.json", "{}");
     assert_eq!(listing(&tar.0), ["assignment.json = {}"]);
@@ -279,16 +196,8 @@ fn truncated_archive_is_read_up_to_the_cut() {
     let [first, second] = ["assignment.json = {}", "txn_state/slot-0.json = {\"a\":{}}"];
     assert_eq!(listing(&tar.0), [first, "txn_state/", second]);
     // The end-of-archive marker is missing.
-    assert_eq!(
-        listing(&tar.0[..2048]),
-        ["./: Broken { at: 2048 }", first, "txn_state/", second]
-    );
-    let cut = [
-        "./: Broken { at: 1024 }",
-        first,
-        "txn_state/",
-        "txn_state/slot-0.json: Damaged",
-    ];
+    assert_eq!(listing(&tar.0[..2048]), ["./: Broken { at: 2048 }", first, "txn_state/", second]);
+    let cut = ["./: Broken { at: 1024 }", first, "txn_state/", "txn_state/slot-0.json: Damaged"];
     assert_eq!(listing(&tar.0[..1540]), cut);
     assert_eq!(listing(&tar.0[..1100]), ["./: Broken { at: 1024 }", first]);
     assert_eq!(listing(&tar.0[..1024]), ["./: Broken { at: 1024 }", first]);
@@ -297,10 +206,7 @@ fn truncated_archive_is_read_up_to_the_cut() {
     tar.pax(&endless, "__cluster/txn_state/slot-1.json", "");
     assert_eq!(listing(&tar.0)[0], "./: Broken { at: 2048 }");
     let packed = gzip(&tar.0[..2048]);
-    assert_eq!(
-        listing(&packed[..packed.len() - 30])[0],
-        "./: Broken { at: 1024 }"
-    );
+    assert_eq!(listing(&packed[..packed.len() - 30])[0], "./: Broken { at: 1024 }");
 }
 
 /// The gzip checksum follows the end of the tar data.
@@ -314,10 +220,7 @@ fn detects_gzip_checksum_mismatch() {
     assert_eq!(listing(&packed), ["assignment.json = {}"]);
     let sum = packed.len() - 8;
     packed[sum] ^= 1;
-    assert_eq!(
-        listing(&packed),
-        ["./: Broken { at: 1024 }", "assignment.json = {}"]
-    );
+    assert_eq!(listing(&packed), ["./: Broken { at: 1024 }", "assignment.json = {}"]);
 }
 
 #[test]
@@ -352,11 +255,7 @@ fn requires_exactly_one_volume() {
     );
     // A directory named __cluster wins over other candidates, in any order.
     assert_eq!(
-        tar(&[
-            "old/assignment.json",
-            "__cluster/assignment.json",
-            "txn_state/slot-0.json"
-        ]),
+        tar(&["old/assignment.json", "__cluster/assignment.json", "txn_state/slot-0.json"]),
         Ok(1)
     );
     assert_eq!(tar(&["read.me"]), Err(InputError::NoVolume));
@@ -367,11 +266,7 @@ fn requires_exactly_one_volume() {
     // Truncated in the first entry, or before the central directory.
     let mut long = Tar::new();
     long.file("log", &"x".repeat(9000));
-    let cut = |at| {
-        Err(InputError::Unread {
-            problem: Problem::Broken { at },
-        })
-    };
+    let cut = |at| Err(InputError::Unread { problem: Problem::Broken { at } });
     assert_eq!(read_all(&gzip(&long.0[..5000])), cut(0));
     let zip = zip(&[("__cluster/assignment.json".to_owned(), Some("{}"))]);
     assert_eq!(read_all(&zip[..60]), cut(60));
@@ -381,11 +276,7 @@ fn requires_exactly_one_volume() {
 fn survives_random_corruption() {
     let mut tar = Tar::new();
     tar.file("__cluster/assignment.json", "{}")
-        .pax(
-            &[("path", "__cluster/__consumer_offsets/a.json")],
-            "x",
-            "{}",
-        )
+        .pax(&[("path", "__cluster/__consumer_offsets/a.json")], "x", "{}")
         .file(&format!("__cluster/txn_state/{}", "x".repeat(150)), "{}");
     let files = [
         ("__cluster/assignment.json".to_owned(), Some("{}")),
@@ -415,17 +306,11 @@ fn survives_random_corruption() {
 #[test]
 fn accepts_backslash_separators() {
     let file = |name: &str| (name.to_owned(), Some("{}"));
-    let zip = zip(&[
-        file("__cluster\\assignment.json"),
-        file(r"__cluster\__consumer_offsets\a.json"),
-    ]);
+    let zip =
+        zip(&[file("__cluster\\assignment.json"), file(r"__cluster\__consumer_offsets\a.json")]);
     assert_eq!(
         listing(&zip),
-        [
-            "__consumer_offsets/",
-            "__consumer_offsets/a.json = {}",
-            "assignment.json = {}"
-        ]
+        ["__consumer_offsets/", "__consumer_offsets/a.json = {}", "assignment.json = {}"]
     );
 }
 
@@ -442,9 +327,7 @@ impl Tar {
         let mut builder = Builder::new(std::mem::take(&mut self.0));
         let mut header = Header::new_gnu();
         header.set_size(u64::try_from(text.len()).unwrap());
-        builder
-            .append_data(&mut header, name, text.as_bytes())
-            .unwrap();
+        builder.append_data(&mut header, name, text.as_bytes()).unwrap();
         self.0 = builder.into_inner().unwrap();
         self
     }
@@ -493,21 +376,12 @@ pub fn zip(files: &[(String, Option<&str>)]) -> Vec<u8> {
             continue;
         };
         let packs = at % 2 == 0;
-        let method = if packs {
-            CompressionMethod::DEFLATE
-        } else {
-            CompressionMethod::STORE
-        };
-        let (mut entry, config) = zip
-            .new_file(name.as_str())
-            .compression_method(method)
-            .start()
-            .unwrap();
+        let method = if packs { CompressionMethod::DEFLATE } else { CompressionMethod::STORE };
+        let (mut entry, config) =
+            zip.new_file(name.as_str()).compression_method(method).start().unwrap();
         let descriptor = if packs {
-            let mut writer = config.wrap(flate2::write::DeflateEncoder::new(
-                &mut entry,
-                Compression::default(),
-            ));
+            let mut writer =
+                config.wrap(flate2::write::DeflateEncoder::new(&mut entry, Compression::default()));
             writer.write_all(text.as_bytes()).unwrap();
             let (encoder, descriptor) = writer.finish().unwrap();
             encoder.finish().unwrap();
@@ -562,9 +436,5 @@ fn length(bytes: &[u8]) -> u64 {
     u64::try_from(bytes.len()).unwrap()
 }
 
-const LIMITS: Limits = Limits {
-    file_bytes: 1 << 20,
-    total_bytes: 1 << 24,
-    files: 1000,
-    unpacked_bytes: 1 << 26,
-};
+const LIMITS: Limits =
+    Limits { file_bytes: 1 << 20, total_bytes: 1 << 24, files: 1000, unpacked_bytes: 1 << 26 };

@@ -22,13 +22,7 @@ fn kafka(changes: &[(&str, &str)]) -> Files {
     let entries = std::fs::read_dir(orrery_testing::tests().join("cases/copies/kafka")).unwrap();
     let names = entries.map(|entry| entry.unwrap().file_name().into_string().unwrap());
     let files = names.map(|name| (name.clone(), sample(&format!("kafka/{name}"))));
-    files
-        .chain(
-            changes
-                .iter()
-                .map(|&(name, text)| (name.into(), text.into())),
-        )
-        .collect()
+    files.chain(changes.iter().map(|&(name, text)| (name.into(), text.into()))).collect()
 }
 
 fn without(mut files: Files, name: &str) -> Files {
@@ -41,8 +35,7 @@ fn tar(files: impl IntoIterator<Item = (impl AsRef<str>, impl AsRef<[u8]>)>) -> 
     for (name, bytes) in files {
         let mut header = tar::Header::new_gnu();
         header.set_size(bytes.as_ref().len() as u64);
-        tar.append_data(&mut header, name.as_ref(), bytes.as_ref())
-            .unwrap();
+        tar.append_data(&mut header, name.as_ref(), bytes.as_ref()).unwrap();
     }
     tar.into_inner().unwrap()
 }
@@ -77,12 +70,7 @@ fn a_copy_of_kafka_has_times_and_streams_groups() {
     assert_eq!(extras.under_replicated, Some(Vec::new()));
     let end = extras.time.unwrap().unix_ms();
     let groups = tables.groups.iter().map(|(id, group)| {
-        (
-            &**id,
-            group.kind.as_deref().unwrap(),
-            group.lag().unwrap(),
-            end - group.time_ms.unwrap(),
-        )
+        (&**id, group.kind.as_deref().unwrap(), group.lag().unwrap(), end - group.time_ms.unwrap())
     });
     assert_eq!(
         Vec::from_iter(groups),
@@ -98,17 +86,11 @@ fn a_copy_of_kafka_has_times_and_streams_groups() {
 #[test]
 fn the_offsets_of_a_stopped_streams_group_are_unknown() {
     let state = sample("parts/streams-stopped.txt");
-    let (tables, extras) = read(&tar(kafka(&[
-        ("streams.txt", ""),
-        ("streams-state.txt", &state),
-    ])))
-    .unwrap();
+    let (tables, extras) =
+        read(&tar(kafka(&[("streams.txt", ""), ("streams-state.txt", &state)]))).unwrap();
     let group = &tables.groups["wordcount"];
     assert!(tables.failures.is_empty() && group.is_stopped() && !group.is_unused());
-    assert_eq!(
-        Vec::from_iter(extras.streams_without_offsets),
-        ["wordcount"]
-    );
+    assert_eq!(Vec::from_iter(extras.streams_without_offsets), ["wordcount"]);
 }
 
 #[test]
@@ -117,10 +99,7 @@ fn the_list_of_all_groups_omits_those_without_offsets() {
     for (command, is_whole) in [("", true), ("$ kafka-groups.sh --list --consumer\n", false)] {
         let (tables, extras) = read(format!("{command}{list}").as_bytes()).unwrap();
         assert_eq!(Vec::from_iter(tables.groups.keys()), ["manual"]);
-        assert_eq!(
-            [tables.has_all_groups, extras.are_streams_listed],
-            [is_whole; 2]
-        );
+        assert_eq!([tables.has_all_groups, extras.are_streams_listed], [is_whole; 2]);
     }
 }
 
@@ -146,29 +125,16 @@ fn under_replicated_rows_leave_the_offsets_topic_as_described() {
         ("\tTopic: ord", None, None),
         (";Topic: orders;Partition: 0;Leader: 0\n", None, None),
         ("\tTopic: orders\tPartition: 0\tLeader: 0\tRepl", None, None),
-        (
-            "Error while executing topic command : Timed out\n",
-            None,
-            None,
-        ),
+        ("Error while executing topic command : Timed out\n", None, None),
         ("command terminated with exit code 137\n", None, None),
     ] {
         let files = kafka(&[("under-replicated.txt", text)]);
-        for (files, count) in [
-            (files.clone(), with_manifest),
-            (without(files, MANIFEST), by_hand),
-        ] {
+        for (files, count) in [(files.clone(), with_manifest), (without(files, MANIFEST), by_hand)]
+        {
             let (tables, extras) = read(&tar(files)).unwrap();
-            assert_eq!(
-                extras.under_replicated.as_ref().map(Vec::len),
-                count,
-                "{text}"
-            );
+            assert_eq!(extras.under_replicated.as_ref().map(Vec::len), count, "{text}");
             assert!(extras.under_replicated.iter().flatten().all(|(_, row)| {
-                row.replicas
-                    .iter()
-                    .filter(|id| !row.isr.contains(id))
-                    .eq(&[2])
+                row.replicas.iter().filter(|id| !row.isr.contains(id)).eq(&[2])
             }));
             assert!(tables.partitions().iter().all(|row| row.isr.len() == 3));
         }
@@ -185,23 +151,12 @@ fn a_missing_part_or_any_cut_is_refused() {
     for end in (512..plain.len() - 512).step_by(256) {
         assert!(read(&plain[..end]).is_err(), "{end}");
     }
-    for cut in (2..packed.len())
-        .rev()
-        .step_by(17)
-        .map(|end| &packed[..end])
-    {
+    for cut in (2..packed.len()).rev().step_by(17).map(|end| &packed[..end]) {
         assert!(read(cut).is_err() && read(&tar([("a.tgz", cut)])).is_err());
     }
     let cut = &gzip(sample("kafka/groups.txt").as_bytes())[..150];
-    let error = read(&tar([
-        ("groups.gz", cut),
-        ("state", sample("kafka/state.txt").as_bytes()),
-    ]));
-    assert!(
-        error
-            .unwrap_err()
-            .starts_with("copy/groups.gz: cannot be read")
-    );
+    let error = read(&tar([("groups.gz", cut), ("state", sample("kafka/state.txt").as_bytes())]));
+    assert!(error.unwrap_err().starts_with("copy/groups.gz: cannot be read"));
 }
 
 #[test]
@@ -227,17 +182,11 @@ fn an_invalid_manifest_is_never_ignored() {
 fn a_manifest_chooses_neither_a_program_nor_an_option() {
     let source = |old, new| {
         let manifest = sample("kafka/kaas-orrery.json").replace(old, new);
-        read(&tar(kafka(&[(MANIFEST, &manifest)])))
-            .unwrap()
-            .1
-            .source
+        read(&tar(kafka(&[(MANIFEST, &manifest)]))).unwrap().1.source
     };
     assert!(matches!(
         source("/opt/kafka/bin", "/tmp"),
-        Some(Source::Kafka {
-            script_directory: None,
-            ..
-        })
+        Some(Source::Kafka { script_directory: None, .. })
     ));
     for (old, new) in [(".sh", ".py"), ("kafka.acme", "--delete"), ("acme", "\\n")] {
         assert_eq!(source(old, new), None);
@@ -248,25 +197,16 @@ fn a_manifest_chooses_neither_a_program_nor_an_option() {
 fn a_copy_is_found_however_it_is_packed() {
     let (files, by_hand) = (kafka(&[]), without(kafka(&[]), MANIFEST));
     let zipped = zip(&Vec::from_iter(
-        files
-            .iter()
-            .map(|(name, text)| (format!("a/b/{name}"), Some(&**text))),
+        files.iter().map(|(name, text)| (format!("a/b/{name}"), Some(&**text))),
     ));
     for bytes in [
         tar([("step.zip", &*zipped), ("README.md", b"See the ticket.")]),
         zipped,
-        tar(files
-            .iter()
-            .map(|(name, text)| (format!("{name}.gz"), gzip(text.as_bytes())))),
-        tar(by_hand
-            .iter()
-            .map(|(name, text)| (name.replace(".txt", ""), text))),
+        tar(files.iter().map(|(name, text)| (format!("{name}.gz"), gzip(text.as_bytes())))),
+        tar(by_hand.iter().map(|(name, text)| (name.replace(".txt", ""), text))),
     ] {
         let (tables, extras) = read(&bytes).unwrap();
-        assert_eq!(
-            (tables.partitions().len(), tables.groups["wordcount"].lag()),
-            (6, Some(2))
-        );
+        assert_eq!((tables.partitions().len(), tables.groups["wordcount"].lag()), (6, Some(2)));
         assert_eq!(extras.under_replicated, Some(Vec::new()));
     }
     let copy = gzip(&kaas(&sample("parts/kaas-manifest.json")));
@@ -284,13 +224,7 @@ fn two_copies_are_both_named() {
         ([("a.tar", &copy), ("b.tar", &copy)], ["a.tar", "b.tar"]),
         ([("a/groups", &table), ("b/groups", &table)], ["a", "b"]),
         ([("a.tar", &copy), ("b/groups", &table)], ["a.tar", "b"]),
-        (
-            [
-                ("a/assignment.json", &table),
-                ("b/kaas-orrery.json", &table),
-            ],
-            ["a", "b"],
-        ),
+        ([("a/assignment.json", &table), ("b/kaas-orrery.json", &table)], ["a", "b"]),
     ] {
         let folders = names.map(str::to_owned).into();
         assert_eq!(open(&tar(files), ""), Err(InputError::Several { folders }));
@@ -301,30 +235,17 @@ fn two_copies_are_both_named() {
 fn the_search_keeps_the_limits() {
     let (copy, other) = (tar(kafka(&[])), tar([("notes", "")]));
     let deep = tar([("a.tar", tar([("b.tar", &copy)]))]);
-    for bytes in [
-        deep,
-        tar((0..9).map(|index| (format!("{index}.tar"), &other))),
-    ] {
+    for bytes in [deep, tar((0..9).map(|index| (format!("{index}.tar"), &other)))] {
         assert!(read(&bytes).unwrap_err().contains("Unpack it first"));
     }
-    assert_eq!(
-        open(&tar([("a.txt", &copy)]), ""),
-        Err(InputError::NoVolume)
-    );
-    let limits = Limits {
-        total_bytes: 50_000,
-        unpacked_bytes: 8_000,
-        ..Limits::DEFAULT
-    };
+    assert_eq!(open(&tar([("a.txt", &copy)]), ""), Err(InputError::NoVolume));
+    let limits = Limits { total_bytes: 50_000, unpacked_bytes: 8_000, ..Limits::DEFAULT };
     let logs = tar((0..9).map(|index| (format!("{index}.log.gz"), gzip(&[b'x'; 10_000]))));
     for (bytes, problem) in [
         (logs, Problem::Total { limit: 50_000 }),
         (tar([("a.tar", &copy)]), Problem::Unpacked { limit: 1_000 }),
     ] {
-        assert_eq!(
-            open_stream(&mut &*bytes, "", &limits),
-            Err(InputError::Unread { problem })
-        );
+        assert_eq!(open_stream(&mut &*bytes, "", &limits), Err(InputError::Unread { problem }));
     }
 }
 
@@ -340,10 +261,7 @@ fn the_search_opens_no_credentials_and_can_yield_to_logs() {
         "group-password",
     ] {
         assert!(!may_hold_tables(name), "{name}");
-        assert_eq!(
-            open(&tar([(name, sample("kafka/groups.txt"))]), ""),
-            Err(InputError::NoVolume)
-        );
+        assert_eq!(open(&tar([(name, sample("kafka/groups.txt"))]), ""), Err(InputError::NoVolume));
     }
     let bundle = tar(kafka(&[("z.log", "started")]));
     let opened = open_unless_logs(&bundle, "", |path| path == "z.log").finish();
@@ -359,11 +277,7 @@ fn an_error_line_is_not_always_a_failure() {
         ("kafka/under-replicated.txt", [false; 2]),
     ] {
         let output = ToolOutput::of(&sample(path));
-        assert_eq!(
-            [output.has_failed, output.has_streams_groups],
-            expected,
-            "{path}"
-        );
+        assert_eq!([output.has_failed, output.has_streams_groups], expected, "{path}");
     }
     assert!(!ToolOutput::of(&sample("parts/streams-stopped.txt")).has_failed);
 }

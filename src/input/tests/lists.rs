@@ -22,36 +22,21 @@ fn every_layout_gives_the_same_ids() {
         ("# active\n- pay\n- 'nightly report'", None),
         ("pay,\nnightly report,\n,", None),
         (r#"["pay", "nightly report"]"#, None),
-        (
-            "Defaulted container \"kaas\" out of: kaas\npay\nnightly report",
-            None,
-        ),
+        ("Defaulted container \"kaas\" out of: kaas\npay\nnightly report", None),
         ("pay, nightly report", separated),
         ("pay，nightly report", separated),
         ("\"pay\";\"nightly report\"", separated),
-        (
-            "pay  Stable\nnightly report  Empty",
-            Some("list-first-column"),
-        ),
+        ("pay  Stable\nnightly report  Empty", Some("list-first-column")),
         ("GROUP\npay\nnightly report", header),
-        (
-            "GROUP          STATE\npay            Stable\nnightly report Empty",
-            header,
-        ),
+        ("GROUP          STATE\npay            Stable\nnightly report Empty", header),
         (
             "GROUP LAG\npay   1\n\nConsumer group 'x' has no active members.\nGROUP          LAG\nnightly report 2",
             header,
         ),
         ("BROKER  GROUP\n1       pay\n2       nightly report", header),
-        (
-            "Export of May\nsep=;\nOwner;Group ID\n\"a;b\";pay\nc;nightly report\n;",
-            header,
-        ),
+        ("Export of May\nsep=;\nOwner;Group ID\n\"a;b\";pay\nc;nightly report\n;", header),
         ("消费者组\t状态\npay\tStable\nnightly report\tEmpty", header),
-        (
-            "| group | lag |\n|---|---|\n| pay | 1 |\n| nightly report | 2 |",
-            header,
-        ),
+        ("| group | lag |\n|---|---|\n| pay | 1 |\n| nightly report | 2 |", header),
     ] {
         let list = parse_ids(text, &|_| false).unwrap();
         assert_eq!(list.ids, ["pay", "nightly report"], "{text}");
@@ -71,21 +56,14 @@ fn known_ids_decide_between_two_readings() {
 #[test]
 fn broken_json_is_not_read_as_ids() {
     for text in [r#"["a","#, "[1]", r#"{"groups":["a"]}"#, "['a']"] {
-        assert_eq!(
-            parse_ids(text, &|_| false).unwrap_err().key.id,
-            "list-json",
-            "{text}"
-        );
+        assert_eq!(parse_ids(text, &|_| false).unwrap_err().key.id, "list-json", "{text}");
     }
 }
 
 #[test]
 fn a_failed_export_is_not_read_as_ids() {
     for (text, key) in [
-        (
-            "Error: Executing consumer group command failed",
-            "list-command-failed",
-        ),
+        ("Error: Executing consumer group command failed", "list-command-failed"),
         ("group,lag\n\"a\nb\",1", "list-unclosed-quote"),
         ("state,lag\nStable,1", "list-no-column"),
     ] {
@@ -99,13 +77,9 @@ fn a_failed_export_is_not_read_as_ids() {
 
 #[test]
 fn pod_names_resolve_to_brokers() {
-    for name in [
-        "kaas-1",
-        " KAAS-1",
-        "prod-kaas-1",
-        "pod/kaas-kaas-1",
-        "a-kaas-1.headless.ns.svc:9092",
-    ] {
+    for name in
+        ["kaas-1", " KAAS-1", "prod-kaas-1", "pod/kaas-kaas-1", "a-kaas-1.headless.ns.svc:9092"]
+    {
         assert_eq!(resolve_broker(name, &BROKERS).unwrap(), "kaas-1", "{name}");
     }
     assert_eq!(resolve_broker("A", &["a", "A"]).unwrap(), "A");
@@ -126,16 +100,8 @@ fn new_brokers_are_spelled_like_the_others() {
     assert_eq!(new_broker("Prod-Kaas-3", &BROKERS).unwrap(), "kaas-3");
     assert_eq!(new_broker("Extra", &BROKERS).unwrap(), "Extra");
     assert_eq!(new_broker("2", &["0", "1"]).unwrap(), "2");
-    assert_eq!(
-        new_broker("2", &BROKERS).unwrap_err().key.id,
-        "broker-is-a-number"
-    );
-    for text in [
-        "2",
-        "kaas-0 kaas-1",
-        "kaas-0；kaas-1",
-        r#"["kaas-0", "kaas-1"]"#,
-    ] {
+    assert_eq!(new_broker("2", &BROKERS).unwrap_err().key.id, "broker-is-a-number");
+    for text in ["2", "kaas-0 kaas-1", "kaas-0；kaas-1", r#"["kaas-0", "kaas-1"]"#] {
         assert_eq!(parse_brokers(text).unwrap(), ["kaas-0", "kaas-1"], "{text}");
     }
     assert!(parse_brokers("65").is_err());
@@ -143,13 +109,7 @@ fn new_brokers_are_spelled_like_the_others() {
 
 #[test]
 fn a_copied_file_keeps_its_scenario_name() {
-    for stem in [
-        "join (1)",
-        "join copy 2",
-        "Copy of Join",
-        "join - 副本",
-        "join.JSON",
-    ] {
+    for stem in ["join (1)", "join copy 2", "Copy of Join", "join - 副本", "join.JSON"] {
         assert!(is_file_name_of(stem, "join"), "{stem}");
     }
     assert!(!is_file_name_of("rejoin", "join"));

@@ -23,8 +23,7 @@ impl Volume {
             ["assignment.json.tmp"] => strays.push(stray(path, file)),
             [folder] if LAYOUT.folders.contains(folder) => {
                 let is_unread = file.kind == FileKind::File || file.problem.is_some();
-                self.unread
-                    .extend(is_unread.then_some((path, file.problem)));
+                self.unread.extend(is_unread.then_some((path, file.problem)));
             }
             ["__consumer_offsets", _] if file.kind == FileKind::Dir => {}
             ["__consumer_offsets", _] => strays.push(stray(path, file)),
@@ -44,9 +43,7 @@ impl Volume {
                 add_broker_file(&mut self.fences, strays, broker, path, file, Fences::parse);
             }
             ["marker_queue", inbox, name] => {
-                let broker = inbox
-                    .strip_prefix("to-")
-                    .filter(|_| name.ends_with(".json"));
+                let broker = inbox.strip_prefix("to-").filter(|_| name.ends_with(".json"));
                 add_broker_file(&mut self.markers, strays, broker, path, file, Marker::parse);
             }
             // Intermediate directories and other top-level files, including credentials and ACLs.
@@ -56,11 +53,8 @@ impl Volume {
 
     fn add_slot(&mut self, name: &str, path: String, file: File) {
         let number = between("slot-", name, ".json");
-        let slot = number.and_then(|text| {
-            text.parse::<u32>()
-                .ok()
-                .filter(|slot| slot.to_string() == text)
-        });
+        let slot = number
+            .and_then(|text| text.parse::<u32>().ok().filter(|slot| slot.to_string() == text));
         match slot {
             Some(slot) => {
                 let content = content(file.view(), Slot::parse);
@@ -147,12 +141,7 @@ fn stray(path: String, file: File) -> Stray {
     } else {
         StrayKind::Other
     };
-    Stray {
-        path,
-        kind,
-        text: file.text,
-        problem: file.problem,
-    }
+    Stray { path, kind, text: file.text, problem: file.problem }
 }
 
 fn between<'a>(start: &str, name: &'a str, end: &str) -> Option<&'a str> {

@@ -65,11 +65,7 @@ impl File {
     /// A file with this text.
     #[must_use]
     pub fn new(path: impl Into<String>, text: impl Into<String>) -> Self {
-        Self {
-            path: path.into(),
-            text: Some(text.into()),
-            ..Self::default()
-        }
+        Self { path: path.into(), text: Some(text.into()), ..Self::default() }
     }
 
     /// A file found in a directory. Its encoding is not repaired, because kaas would not do so.
@@ -84,11 +80,7 @@ impl File {
     pub fn truncation(files: &[Self], reason: String) -> Self {
         let root = find_root(files.iter().map(|file| file.path.as_str()));
         Self {
-            path: if root.is_empty() {
-                ".".to_owned()
-            } else {
-                root.join("/")
-            },
+            path: if root.is_empty() { ".".to_owned() } else { root.join("/") },
             kind: FileKind::Dir,
             problem: Some(reason),
             ..Self::default()
@@ -123,10 +115,7 @@ impl FileView<'_> {
 
     /// The modification time in whole seconds, as tar stores it, so that all kinds of copy agree.
     pub(super) fn rounded_time(&self) -> Option<i64> {
-        self.text
-            .and(self.modified_ms)
-            .map(|time| time - time % 1000)
-            .filter(|time| *time > 0)
+        self.text.and(self.modified_ms).map(|time| time - time % 1000).filter(|time| *time > 0)
     }
 
     /// Copies the file.

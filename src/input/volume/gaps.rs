@@ -69,11 +69,7 @@ impl Gap {
             Self::Incomplete { path, reason } => Message::new(keys::GAP_INCOMPLETE)
                 .with("path", path.as_str())
                 .with("reason", reason.as_str()),
-            Self::UnreadFiles {
-                count,
-                path,
-                reason,
-            } => Message::new(keys::GAP_UNREAD_FILES)
+            Self::UnreadFiles { count, path, reason } => Message::new(keys::GAP_UNREAD_FILES)
                 .with("count", *count)
                 .with("path", path.as_str())
                 .with("reason", reason.as_str()),
@@ -86,10 +82,7 @@ impl Volume {
     #[must_use]
     pub fn gaps(&self) -> Vec<Gap> {
         let incomplete = self.unread.iter().filter_map(|(path, reason)| {
-            Some(Gap::Incomplete {
-                path: path.clone(),
-                reason: reason.clone()?,
-            })
+            Some(Gap::Incomplete { path: path.clone(), reason: reason.clone()? })
         });
         incomplete
             .chain(self.unread_files(|reason| !is_link(reason)))
@@ -123,11 +116,7 @@ impl Volume {
     }
 
     fn lone_file_gap(&self) -> Option<Gap> {
-        match self
-            .assignment
-            .as_ref()
-            .filter(|_| self.is_assignment_only)?
-        {
+        match self.assignment.as_ref().filter(|_| self.is_assignment_only)? {
             Content::Empty => Some(Gap::AssignmentCut),
             Content::Refused(error) if ends_early(error) => Some(Gap::AssignmentCut),
             Content::Unreadable(_) => None,
@@ -140,11 +129,7 @@ impl Volume {
         let mut files = (self.assignment.iter())
             .filter_map(|content| unread(ASSIGNMENT, content))
             .chain(groups.filter_map(|file| unread(&file.path, &file.content)))
-            .chain(
-                self.slots
-                    .iter()
-                    .filter_map(|file| unread(&file.path, &file.content)),
-            )
+            .chain(self.slots.iter().filter_map(|file| unread(&file.path, &file.content)))
             .chain(unread_of_brokers(&self.producer_ids))
             .chain(unread_of_brokers(&self.fences))
             .chain(unread_of_brokers(&self.markers))
@@ -159,9 +144,7 @@ impl Volume {
 }
 
 fn unread_of_brokers<T>(files: &[BrokerFile<T>]) -> impl Iterator<Item = (&str, &str)> {
-    files
-        .iter()
-        .filter_map(|file| unread(&file.path, &file.content))
+    files.iter().filter_map(|file| unread(&file.path, &file.content))
 }
 
 fn unread<'a, T>(path: &'a str, content: &'a Content<T>) -> Option<(&'a str, &'a str)> {

@@ -54,11 +54,7 @@ impl Volume {
             list.push(file);
         }
         self.groups = files;
-        for files in [
-            &mut self.groups,
-            &mut self.nested_groups,
-            &mut self.hidden_groups,
-        ] {
+        for files in [&mut self.groups, &mut self.nested_groups, &mut self.hidden_groups] {
             files.sort_by(|left, right| left.group_id.cmp(&right.group_id));
         }
     }
@@ -128,9 +124,7 @@ impl GroupFile {
     pub fn later_path(&self) -> Option<String> {
         let is_escaped =
             self.has_one_reading() || self.is_ambiguous || self.name() != self.group_id;
-        ESCAPING
-            .offsets_path(&self.group_id)
-            .filter(|_| !is_escaped)
+        ESCAPING.offsets_path(&self.group_id).filter(|_| !is_escaped)
     }
 
     fn has_one_reading(&self) -> bool {

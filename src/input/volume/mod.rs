@@ -205,9 +205,7 @@ impl Volume {
     pub fn simulated_files(&self, files: &[File]) -> BTreeMap<String, String> {
         let mut texts = self.texts(files);
         for group in &self.groups {
-            texts
-                .entry(group.path.clone())
-                .or_insert_with(|| "unreadable".to_owned());
+            texts.entry(group.path.clone()).or_insert_with(|| "unreadable".to_owned());
         }
         texts
     }
@@ -263,10 +261,7 @@ impl AssignmentFile {
 
     fn decode(decoder: Decoder, text: &str) -> Result<Self, JsonError> {
         let (assignment, json) = decoder.finish(text)?;
-        Ok(Self {
-            assignment: Arc::new(assignment),
-            json: Arc::new(json),
-        })
+        Ok(Self { assignment: Arc::new(assignment), json: Arc::new(json) })
     }
 }
 
@@ -300,28 +295,19 @@ mod tests {
         let cases: [(&[&str], &str, &[&str]); 8] = [
             (&["assignment.json", "__consumer_offsets/g.json"], "", &[]),
             (
-                &[
-                    "__cluster/assignment.json",
-                    "__cluster/__consumer_offsets/g.json",
-                ],
+                &["__cluster/assignment.json", "__cluster/__consumer_offsets/g.json"],
                 "__cluster",
                 &[],
             ),
             (
-                &[
-                    "./backup/__cluster/__consumer_offsets/g.json",
-                    "backup/read.me",
-                ],
+                &["./backup/__cluster/__consumer_offsets/g.json", "backup/read.me"],
                 "backup/__cluster",
                 &["backup/read.me"],
             ),
             (&["data/assignment.json"], "data", &[]),
             (&["backup/txn_state/slot-0.json"], "backup", &[]),
             (
-                &[
-                    "old/assignment.json",
-                    "live/data/__cluster/txn_state/slot-0.json",
-                ],
+                &["old/assignment.json", "live/data/__cluster/txn_state/slot-0.json"],
                 "live/data/__cluster",
                 &["old/assignment.json"],
             ),
@@ -332,10 +318,7 @@ mod tests {
             let volume = Volume::read(paths.iter().map(|path| file(path)).collect());
             assert_eq!(
                 (volume.root.as_str(), volume.outside),
-                (
-                    root,
-                    outside.iter().map(|path| (*path).to_owned()).collect()
-                ),
+                (root, outside.iter().map(|path| (*path).to_owned()).collect()),
                 "{paths:?}"
             );
         }
@@ -374,11 +357,8 @@ mod tests {
         assert_eq!(brokers(&volume.producer_ids), ["kaas-0"]);
         assert_eq!(brokers(&volume.fences), ["kaas-1"]);
         assert_eq!(brokers(&volume.markers), ["kaas-2"]);
-        let strays: Vec<_> = volume
-            .strays
-            .iter()
-            .map(|stray| (stray.path.as_str(), stray.kind))
-            .collect();
+        let strays: Vec<_> =
+            volume.strays.iter().map(|stray| (stray.path.as_str(), stray.kind)).collect();
         assert_eq!(
             strays,
             [

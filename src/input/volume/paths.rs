@@ -37,7 +37,5 @@ pub(super) fn find_root<'a>(paths: impl Iterator<Item = &'a str>) -> Vec<String>
 
 /// Splits a path, dropping empty and `.` components.
 pub(super) fn components(path: &str) -> Vec<&str> {
-    path.split('/')
-        .filter(|part| !part.is_empty() && *part != ".")
-        .collect()
+    path.split('/').filter(|part| !part.is_empty() && *part != ".").collect()
 }

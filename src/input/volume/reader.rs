@@ -38,10 +38,7 @@ impl Reader {
     /// relative to `__cluster`.
     #[must_use]
     pub fn of<'a>(paths: impl Iterator<Item = &'a str>) -> Self {
-        Self {
-            root: find_root(paths),
-            ..Self::default()
-        }
+        Self { root: find_root(paths), ..Self::default() }
     }
 
     /// Adds a file, in any order. If a path is added twice, the last file wins.
@@ -81,13 +78,8 @@ impl Reader {
         let time = file.rounded_time();
         self.volume.newest_modified_ms = self.volume.newest_modified_ms.max(time);
         let repaired = file.text.and_then(without_notices);
-        self.volume
-            .repairs
-            .extend(repaired.is_some().then_some(Repair::Notice));
-        let file = FileView {
-            text: repaired.as_deref().or(file.text),
-            ..file
-        };
+        self.volume.repairs.extend(repaired.is_some().then_some(Repair::Notice));
+        let file = FileView { text: repaired.as_deref().or(file.text), ..file };
         if let ["__consumer_offsets", name] = relative
             && let Some(group_id) = name.strip_suffix(".json")
         {
@@ -107,20 +99,13 @@ impl Reader {
             return;
         }
         let file = group_file(group_id, file);
-        self.offsets += file
-            .content
-            .loaded()
-            .map_or(0, |loaded| u64_of(loaded.offsets.len()));
+        self.offsets += file.content.loaded().map_or(0, |loaded| u64_of(loaded.offsets.len()));
         self.volume.groups.push(file);
     }
 
     /// The components below the root. Records a path that is neither below nor above it.
     fn relative<'a>(&mut self, parts: &'a [&'a str], path: &str) -> Option<&'a [&'a str]> {
-        if parts
-            .iter()
-            .zip(&self.root)
-            .any(|(part, root)| part != root)
-        {
+        if parts.iter().zip(&self.root).any(|(part, root)| part != root) {
             self.volume.outside.push(path.to_owned());
             return None;
         }
@@ -158,10 +143,7 @@ impl Reader {
 
     /// Refuses a copy that a later release has written. It is whole, so it must not count as damaged.
     pub fn require_known_format(&self) -> Result<(), Message> {
-        let text = self
-            .others
-            .get(MANIFEST)
-            .and_then(|file| file.text.as_deref());
+        let text = self.others.get(MANIFEST).and_then(|file| file.text.as_deref());
         text.map_or(Ok(()), Manifest::require_known_format)
     }
 
@@ -187,9 +169,7 @@ impl Reader {
             volume.assignment = Some(content(file.view(), decode));
             volume.assignment_modified_ms = file.view().rounded_time();
             let has_folder = |folder: &str| {
-                self.others
-                    .keys()
-                    .any(|path| path.split('/').next() == Some(folder))
+                self.others.keys().any(|path| path.split('/').next() == Some(folder))
             };
             if self.truncation.is_none()
                 && volume.groups.is_empty()

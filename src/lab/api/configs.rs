@@ -37,9 +37,7 @@ const SUBTRACT: i8 = 3;
 pub(super) fn describe(backend: &mut Backend, frame: &Frame) -> Handled {
     let request: DescribeConfigsRequest = frame.decode()?;
     if request.resources.len() > CONFIG_RESOURCES {
-        return Err(frame
-            .header
-            .invalid(limits::exceeded(keys::LAB_RESOURCES, CONFIG_RESOURCES)));
+        return Err(frame.header.invalid(limits::exceeded(keys::LAB_RESOURCES, CONFIG_RESOURCES)));
     }
     let results = request.resources.iter().map(|resource| {
         let name = resource.resource_name.as_str();
@@ -62,15 +60,10 @@ pub(super) fn describe(backend: &mut Backend, frame: &Frame) -> Handled {
             _ => {}
         }
         let wanted = resource.configuration_keys.as_deref().unwrap_or_default();
-        result
-            .configs
-            .retain(|setting| wanted.is_empty() || wanted.contains(&setting.name));
+        result.configs.retain(|setting| wanted.is_empty() || wanted.contains(&setting.name));
         result
     });
-    respond(
-        frame.header,
-        &DescribeConfigsResponse::default().with_results(results.collect()),
-    )
+    respond(frame.header, &DescribeConfigsResponse::default().with_results(results.collect()))
 }
 
 fn entry(name: &str, value: &str, source: i8) -> DescribeConfigsResourceResult {
@@ -111,42 +104,26 @@ pub(super) fn alter(backend: &mut Backend, frame: &Frame) -> Handled {
             Ok(())
         });
         let target = (resource.resource_type, resource.resource_name.as_str());
-        let (error, message) = store(
-            backend,
-            target,
-            checked.map(|()| overrides),
-            request.validate_only,
-        );
+        let (error, message) =
+            store(backend, target, checked.map(|()| overrides), request.validate_only);
         alter_configs_response::AlterConfigsResourceResponse::default()
             .with_resource_type(resource.resource_type)
             .with_resource_name(resource.resource_name.clone())
             .with_error_code(error)
             .with_error_message(message)
     });
-    respond(
-        frame.header,
-        &AlterConfigsResponse::default().with_responses(results.collect()),
-    )
+    respond(frame.header, &AlterConfigsResponse::default().with_responses(results.collect()))
 }
 
 pub(super) fn alter_incrementally(backend: &mut Backend, frame: &Frame) -> Handled {
     let request: IncrementalAlterConfigsRequest = frame.decode()?;
     let results = request.resources.iter().map(|resource| {
         let target = (resource.resource_type, resource.resource_name.as_str());
-        let mut overrides = backend
-            .settings
-            .topics
-            .get(target.1)
-            .cloned()
-            .unwrap_or_default();
+        let mut overrides = backend.settings.topics.get(target.1).cloned().unwrap_or_default();
         let mut changes = resource.configs.iter();
         let checked = changes.try_for_each(|config| change(&mut overrides, config));
-        let (error, message) = store(
-            backend,
-            target,
-            checked.map(|()| overrides),
-            request.validate_only,
-        );
+        let (error, message) =
+            store(backend, target, checked.map(|()| overrides), request.validate_only);
         incremental_alter_configs_response::AlterConfigsResourceResponse::default()
             .with_resource_type(resource.resource_type)
             .with_resource_name(resource.resource_name.clone())
@@ -188,10 +165,9 @@ fn store(
 ) -> (i16, Option<StrBytes>) {
     let overrides = overrides.and_then(|all| settings::check_together(&all).map(|()| all));
     let (error, reason) = match overrides {
-        _ if resource != TOPIC_RESOURCE => (
-            ResponseError::InvalidRequest,
-            Some(keys::LAB_ONLY_TOPIC_SETTINGS.into()),
-        ),
+        _ if resource != TOPIC_RESOURCE => {
+            (ResponseError::InvalidRequest, Some(keys::LAB_ONLY_TOPIC_SETTINGS.into()))
+        }
         _ if !backend.topology.topics.contains_key(topic) => {
             (ResponseError::UnknownTopicOrPartition, None)
         }

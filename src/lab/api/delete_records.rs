@@ -28,10 +28,7 @@ pub(super) fn delete(backend: &mut Backend, frame: &Frame) -> Handled {
             .with_name(topic.name.clone())
             .with_partitions(partitions.collect())
     });
-    respond(
-        frame.header,
-        &DeleteRecordsResponse::default().with_topics(topics.collect()),
-    )
+    respond(frame.header, &DeleteRecordsResponse::default().with_topics(topics.collect()))
 }
 
 fn raise_start(
@@ -40,9 +37,7 @@ fn raise_start(
     topic: &str,
     wanted: &DeleteRecordsPartition,
 ) -> Result<i64, ResponseError> {
-    let key = backend
-        .topology
-        .led_by(broker, topic, wanted.partition_index)?;
+    let key = backend.topology.led_by(broker, topic, wanted.partition_index)?;
     let policy = backend.settings.own(topic, "cleanup.policy");
     if policy.is_some_and(|policy| items(policy).all(|item| item != "delete")) {
         return Err(ResponseError::PolicyViolation);

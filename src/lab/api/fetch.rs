@@ -44,10 +44,7 @@ pub(super) fn fetch(backend: &mut Backend, frame: &Frame) -> Handled {
     let request: FetchRequest = frame.decode()?;
     if request.session_epoch > 0 {
         let error = ResponseError::FetchSessionIdNotFound.code();
-        return respond(
-            frame.header,
-            &FetchResponse::default().with_error_code(error),
-        );
+        return respond(frame.header, &FetchResponse::default().with_error_code(error));
     }
     let now = backend.simulation().now();
     let mut fetch = Box::new(PendingFetch {
@@ -101,11 +98,7 @@ impl PendingFetch {
     ) -> Result<PartitionKey, ResponseError> {
         self.error.map_or(Ok(()), Err)?;
         let id = (self.header.version >= TOPIC_ID_VERSION).then_some(topic.topic_id);
-        topology.led_by(
-            &self.broker,
-            topology.resolve(&topic.topic, id)?,
-            wanted.partition,
-        )
+        topology.led_by(&self.broker, topology.resolve(&topic.topic, id)?, wanted.partition)
     }
 
     fn read(
@@ -127,9 +120,7 @@ impl PendingFetch {
                 });
                 budget.is_final |= data.is_err();
                 data.unwrap_or_else(|error| {
-                    PartitionData::default()
-                        .with_error_code(error.code())
-                        .with_high_watermark(-1)
+                    PartitionData::default().with_error_code(error.code()).with_high_watermark(-1)
                 })
                 .with_partition_index(wanted.partition)
             });
@@ -155,9 +146,7 @@ fn read_log(
     if !(log.start..=log.end).contains(&first) {
         return Err(ResponseError::OffsetOutOfRange);
     }
-    let limit = budget
-        .limit
-        .min(budget.used + size(wanted.partition_max_bytes));
+    let limit = budget.limit.min(budget.used + size(wanted.partition_max_bytes));
     let (mut records, mut end) = (Vec::new(), first);
     let batches = log.batches_from(first);
     for batch in batches.take_while(|batch| !is_committed || batch.end() <= last_stable_offset) {
@@ -175,14 +164,9 @@ fn read_log(
     if first < log.end && log.batches_from(first).next().is_none() {
         records = empty_batch(log.end - 1);
     }
-    let aborted = log
-        .aborted_in(first..end)
-        .filter(|_| end > first)
-        .map(|(producer, offset)| {
-            AbortedTransaction::default()
-                .with_producer_id(producer.into())
-                .with_first_offset(offset)
-        });
+    let aborted = log.aborted_in(first..end).filter(|_| end > first).map(|(producer, offset)| {
+        AbortedTransaction::default().with_producer_id(producer.into()).with_first_offset(offset)
+    });
     let data = PartitionData::default()
         .with_high_watermark(log.end)
         .with_last_stable_offset(last_stable_offset)

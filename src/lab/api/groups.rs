@@ -54,17 +54,12 @@ where
         Flavor::Kaas => {
             versions::supported(&wire::request(&definition.name, 0, &NULL)?).into_inner()
         }
-        Flavor::Kafka => (
-            definition.versions.0.try_into().ok()?,
-            definition.versions.1.try_into().ok()?,
-        ),
+        Flavor::Kafka => {
+            (definition.versions.0.try_into().ok()?, definition.versions.1.try_into().ok()?)
+        }
     };
     let versions = first.max(Request::VERSIONS.min)..=last.min(Request::VERSIONS.max);
-    (!versions.is_empty()).then_some(Api {
-        key,
-        versions,
-        handle: handle::<Request, Response>,
-    })
+    (!versions.is_empty()).then_some(Api { key, versions, handle: handle::<Request, Response> })
 }
 
 fn definition(key: ApiKey, flavor: Flavor) -> Option<&'static scenario::Api> {
@@ -78,10 +73,7 @@ pub(super) fn handle<Request: Decodable + ToJson, Response: Encodable + FromJson
 ) -> Handled {
     let header = frame.header;
     if frame.body.len() > GROUP_REQUEST_BYTES {
-        return Err(header.invalid(limits::exceeded(
-            keys::LAB_REQUEST_SIZE,
-            GROUP_REQUEST_BYTES,
-        )));
+        return Err(header.invalid(limits::exceeded(keys::LAB_REQUEST_SIZE, GROUP_REQUEST_BYTES)));
     }
     let body = frame.decode::<Request>()?.to_json(&backend.topology);
     if let Some((error, api)) = frame.error.zip(definition(header.api, backend.flavor)) {
@@ -141,9 +133,7 @@ fn stored(api: ApiKey, body: &Json) -> Option<Stored> {
         .then_some(Stored::Member),
         ApiKey::OffsetCommit | ApiKey::TxnOffsetCommit => {
             let topics = items(body, "topics").iter();
-            Some(Stored::Offsets(
-                topics.map(|topic| items(topic, "partitions").len()).sum(),
-            ))
+            Some(Stored::Offsets(topics.map(|topic| items(topic, "partitions").len()).sum()))
         }
         _ => None,
     }
@@ -151,10 +141,7 @@ fn stored(api: ApiKey, body: &Json) -> Option<Stored> {
 
 /// The groups of a batched request, and the body itself for versions with one group.
 fn groups(body: &Json) -> impl Iterator<Item = &Json> {
-    items(body, "groups")
-        .iter()
-        .chain(items(body, "groupIds"))
-        .chain([body])
+    items(body, "groups").iter().chain(items(body, "groupIds")).chain([body])
 }
 
 fn items<'j>(json: &'j Json, key: &str) -> &'j [Json] {
@@ -193,30 +180,18 @@ fn encode<Response: Encodable + FromJson>(header: Header, json: &Json) -> Handle
 /// Adds the addresses of coordinators and members, which the simulation does not have.
 fn with_addresses(json: &Json, topology: &Topology) -> Json {
     if let Some(node) = json.get("nodeId").and_then(Json::as_integer) {
-        let port = topology
-            .port(node)
-            .filter(|_| text_of(json, "errorCode") == Some("NONE"));
-        let json = with(
-            json.clone(),
-            "host",
-            string(port.map_or("", |_| topology.host())),
-        );
-        return with(
-            with(json, "port", number(port.unwrap_or(-1))),
-            "errorMessage",
-            NULL,
-        );
+        let port = topology.port(node).filter(|_| text_of(json, "errorCode") == Some("NONE"));
+        let json = with(json.clone(), "host", string(port.map_or("", |_| topology.host())));
+        return with(with(json, "port", number(port.unwrap_or(-1))), "errorMessage", NULL);
     }
     match &json.kind {
         _ if json.get("clientId").is_some() => {
             with(json.clone(), "clientHost", string(format!("/{LOOPBACK}")))
         }
         Kind::Array(items) => array(items.iter().map(|item| with_addresses(item, topology))),
-        Kind::Object(fields) => object(
-            fields
-                .iter()
-                .map(|field| (&field.key, with_addresses(&field.value, topology))),
-        ),
+        Kind::Object(fields) => {
+            object(fields.iter().map(|field| (&field.key, with_addresses(&field.value, topology))))
+        }
         _ => json.clone(),
     }
 }

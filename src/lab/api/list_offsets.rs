@@ -47,10 +47,7 @@ pub(super) fn list(backend: &mut Backend, frame: &Frame) -> Handled {
             .with_name(topic.name.clone())
             .with_partitions(partitions.collect())
     });
-    respond(
-        frame.header,
-        &ListOffsetsResponse::default().with_topics(topics.collect()),
-    )
+    respond(frame.header, &ListOffsetsResponse::default().with_topics(topics.collect()))
 }
 
 /// Returns an offset and its timestamp.
@@ -61,15 +58,8 @@ fn find(
     is_committed: bool,
 ) -> Option<(i64, i64)> {
     let log = records.log(key);
-    let end = if is_committed {
-        log.last_stable_offset()
-    } else {
-        log.end
-    };
-    let batches = || {
-        log.batches_from(log.start)
-            .take_while(|batch| batch.header.min_offset < end)
-    };
+    let end = if is_committed { log.last_stable_offset() } else { log.end };
+    let batches = || log.batches_from(log.start).take_while(|batch| batch.header.min_offset < end);
     let time = match time {
         LATEST => return Some((end, NONE)),
         EARLIEST => return Some((log.start, NONE)),

@@ -37,23 +37,21 @@ const MISSING_TOPICS_MAX: usize = 20;
 pub(super) fn metadata(backend: &mut Backend, frame: &Frame) -> Handled {
     let request: MetadataRequest = frame.decode()?;
     // Version 0 has no null, and asks for all topics with an empty list.
-    let mut topics = match request
-        .topics
-        .filter(|topics| frame.header.version > 0 || !topics.is_empty())
-    {
-        Some(topics) => {
-            let creates = request.allow_auto_topic_creation && backend.settings.creates_topics;
-            let topics = requested(backend, &topics, creates && frame.error.is_none());
-            if frame.error.is_none() && !creates {
-                note_missing(backend, &topics, &frame.client_id);
+    let mut topics =
+        match request.topics.filter(|topics| frame.header.version > 0 || !topics.is_empty()) {
+            Some(topics) => {
+                let creates = request.allow_auto_topic_creation && backend.settings.creates_topics;
+                let topics = requested(backend, &topics, creates && frame.error.is_none());
+                if frame.error.is_none() && !creates {
+                    note_missing(backend, &topics, &frame.client_id);
+                }
+                topics
             }
-            topics
-        }
-        None => {
-            let names = backend.topology.topics.keys();
-            names.map(|name| topic(&backend.topology, name)).collect()
-        }
-    };
+            None => {
+                let names = backend.topology.topics.keys();
+                names.map(|name| topic(&backend.topology, name)).collect()
+            }
+        };
     if let Some(error) = frame.error {
         for topic in &mut topics {
             (topic.error_code, topic.partitions) = (error.code(), Vec::new());
@@ -88,9 +86,7 @@ fn requested(
     }
     let topology = &backend.topology;
     let named = names.into_iter().map(|name| topic(topology, name));
-    named
-        .chain(ids.into_iter().map(|id| topic_by_id(topology, id)))
-        .collect()
+    named.chain(ids.into_iter().map(|id| topic_by_id(topology, id))).collect()
 }
 
 /// A consumer of a missing topic waits without an error, so the user is told.
@@ -138,13 +134,10 @@ fn topic(topology: &Topology, name: &str) -> MetadataResponseTopic {
 }
 
 fn partition(topology: &Topology, partition: &Partition) -> MetadataResponsePartition {
-    let leader = partition
-        .leader
-        .filter(|node| topology.unfenced.contains(node));
+    let leader = partition.leader.filter(|node| topology.unfenced.contains(node));
     let replicas = partition.replicas.iter().copied().map(BrokerId);
-    let (mut in_sync, offline): (Vec<_>, _) = replicas
-        .clone()
-        .partition(|node| topology.unfenced.contains(&node.0));
+    let (mut in_sync, offline): (Vec<_>, _) =
+        replicas.clone().partition(|node| topology.unfenced.contains(&node.0));
     in_sync.retain(|node| !partition.out_of_sync.contains(&node.0));
     MetadataResponsePartition::default()
         .with_error_code(leader.map_or(ResponseError::LeaderNotAvailable.code(), |_| 0))
@@ -159,16 +152,11 @@ pub(super) fn partitions(backend: &mut Backend, frame: &Frame) -> Handled {
     let topology = &backend.topology;
     let names: BTreeSet<_> = match request.topics.is_empty() {
         true => topology.topics.keys().map(|name| &**name).collect(),
-        false => request
-            .topics
-            .iter()
-            .map(|topic| topic.name.as_str())
-            .collect(),
+        false => request.topics.iter().map(|topic| topic.name.as_str()).collect(),
     };
     let cursor = request.cursor.as_ref();
-    let (first, first_index) = cursor.map_or(("", 0), |cursor| {
-        (cursor.topic_name.as_str(), cursor.partition_index)
-    });
+    let (first, first_index) =
+        cursor.map_or(("", 0), |cursor| (cursor.topic_name.as_str(), cursor.partition_index));
     let mut room = request.response_partition_limit.clamp(1, PAGE_PARTITIONS);
     let mut response = DescribeTopicPartitionsResponse::default();
     for &name in names.range(first..) {
@@ -178,11 +166,7 @@ pub(super) fn partitions(backend: &mut Backend, frame: &Frame) -> Handled {
             .with_name(known.name)
             .with_topic_id(known.topic_id)
             .with_is_internal(known.is_internal);
-        let stored = topology
-            .topics
-            .get(name)
-            .into_iter()
-            .flat_map(|topic| &topic.partitions);
+        let stored = topology.topics.get(name).into_iter().flat_map(|topic| &topic.partitions);
         let partitions = known.partitions.into_iter().zip(stored);
         for (own, stored) in
             partitions.filter(|(own, _)| name != first || own.partition_index >= first_index)
@@ -205,9 +189,7 @@ pub(super) fn partitions(backend: &mut Backend, frame: &Frame) -> Handled {
             described.partitions.push(partition);
         }
         let is_full = response.next_cursor.is_some();
-        response
-            .topics
-            .extend((!is_full || !described.partitions.is_empty()).then_some(described));
+        response.topics.extend((!is_full || !described.partitions.is_empty()).then_some(described));
         if is_full {
             break;
         }

@@ -67,22 +67,13 @@ struct Api {
 
 pub(super) fn handle(backend: &mut Backend, frame: &Frame) -> Handled {
     let header = frame.header;
-    match served(backend.flavor)
-        .iter()
-        .find(|api| api.key == header.api)
-    {
+    match served(backend.flavor).iter().find(|api| api.key == header.api) {
         Some(api) if api.versions.contains(&header.version) => (api.handle)(backend, frame),
         // A newer client learns from this version 0 response which version to send.
         _ if header.api == ApiKey::ApiVersions => {
             let response = version_list(backend.flavor)
                 .with_error_code(ResponseError::UnsupportedVersion.code());
-            respond(
-                Header {
-                    version: 0,
-                    ..header
-                },
-                &response,
-            )
+            respond(Header { version: 0, ..header }, &response)
         }
         _ => Err(header.invalid(Message::new(keys::LAB_NOT_SERVED))),
     }
@@ -91,11 +82,7 @@ pub(super) fn handle(backend: &mut Backend, frame: &Frame) -> Handled {
 fn served(flavor: Flavor) -> &'static [Api] {
     static KAAS: OnceLock<Vec<Api>> = OnceLock::new();
     static KAFKA: OnceLock<Vec<Api>> = OnceLock::new();
-    let apis = if flavor == Flavor::Kaas {
-        &KAAS
-    } else {
-        &KAFKA
-    };
+    let apis = if flavor == Flavor::Kaas { &KAAS } else { &KAFKA };
     apis.get_or_init(|| {
         let group_apis = group_apis(flavor).into_iter().flatten();
         group_apis.chain(other_apis(flavor)).collect()
@@ -140,20 +127,10 @@ fn other_apis(flavor: Flavor) -> Vec<Api> {
         api(ApiKey::ApiVersions, 0..=4, 0..=4, api_versions),
         api(ApiKey::Metadata, 0..=13, 1..=10, metadata::metadata),
         api(ApiKey::DescribeCluster, 0..=2, 0..=2, metadata::cluster),
-        api(
-            ApiKey::DescribeTopicPartitions,
-            0..=0,
-            none(),
-            metadata::partitions,
-        ),
+        api(ApiKey::DescribeTopicPartitions, 0..=0, none(), metadata::partitions),
         api(ApiKey::DescribeConfigs, 1..=4, 1..=4, configs::describe),
         api(ApiKey::AlterConfigs, 0..=2, none(), configs::alter),
-        api(
-            ApiKey::IncrementalAlterConfigs,
-            0..=1,
-            0..=1,
-            configs::alter_incrementally,
-        ),
+        api(ApiKey::IncrementalAlterConfigs, 0..=1, 0..=1, configs::alter_incrementally),
         api(ApiKey::CreateTopics, 2..=7, 2..=7, topics::create),
         api(ApiKey::CreatePartitions, 0..=3, 0..=3, topics::expand),
         api(ApiKey::DeleteTopics, 1..=6, 1..=5, topics::delete),
@@ -163,24 +140,9 @@ fn other_apis(flavor: Flavor) -> Vec<Api> {
         api(ApiKey::ListOffsets, 1..=7, 1..=7, list_offsets::list),
         api(ApiKey::InitProducerId, 0..=5, 0..=4, transactions::init),
         // Later versions are for brokers, or for `transaction.version=2`.
-        api(
-            ApiKey::AddPartitionsToTxn,
-            0..=3,
-            0..=3,
-            transactions::add_partitions,
-        ),
-        api(
-            ApiKey::AddOffsetsToTxn,
-            0..=4,
-            0..=3,
-            transactions::add_offsets,
-        ),
-        api(
-            ApiKey::TxnOffsetCommit,
-            0..=4,
-            0..=3,
-            transactions::commit_offsets,
-        ),
+        api(ApiKey::AddPartitionsToTxn, 0..=3, 0..=3, transactions::add_partitions),
+        api(ApiKey::AddOffsetsToTxn, 0..=4, 0..=3, transactions::add_offsets),
+        api(ApiKey::TxnOffsetCommit, 0..=4, 0..=3, transactions::commit_offsets),
         api(ApiKey::EndTxn, 0..=4, 0..=3, transactions::end),
     ];
     apis.retain(|api| !api.versions.is_empty());

@@ -29,14 +29,10 @@ pub(super) fn produce(backend: &mut Backend, frame: &Frame) -> Handled {
     let mut failure = None;
     let topics = request.topic_data.iter().map(|topic| {
         let id = (frame.header.version >= TOPIC_ID_VERSION).then_some(topic.topic_id);
-        let name = backend
-            .topology
-            .resolve(&topic.name, id)
-            .map(Arc::<str>::from);
+        let name = backend.topology.resolve(&topic.name, id).map(Arc::<str>::from);
         let partitions = topic.partition_data.iter().map(|data| {
-            let result = name
-                .clone()
-                .and_then(|name| append(backend, frame, &request, &name, data));
+            let result =
+                name.clone().and_then(|name| append(backend, frame, &request, &name, data));
             let response = result.unwrap_or_else(|error| {
                 failure = Some(error);
                 PartitionProduceResponse::default()
@@ -76,11 +72,8 @@ fn append(
         return Err(ResponseError::InvalidTopicException);
     }
     let key = backend.topology.led_by(&frame.broker, topic, data.index)?;
-    let lacks_replicas = |partition| {
-        backend
-            .topology
-            .lacks_replicas(partition, backend.settings.min_isr(topic))
-    };
+    let lacks_replicas =
+        |partition| backend.topology.lacks_replicas(partition, backend.settings.min_isr(topic));
     if request.acks == ALL_REPLICAS && backend.topology.partition(&key).is_some_and(lacks_replicas)
     {
         return Err(ResponseError::NotEnoughReplicas);
@@ -91,18 +84,13 @@ fn append(
     }
     let mut batch = Batch::parse(bytes)?;
     let id = request.transactional_id.as_ref().map(|id| id.as_str());
-    backend
-        .admit(&frame.broker, id, &key, &batch.header)
-        .map_err(|error| match error {
-            ResponseError::TransactionAbortable if frame.header.version < ABORTABLE_VERSION => {
-                ResponseError::InvalidTxnState
-            }
-            error => error,
-        })?;
-    let (now, mut response) = (
-        backend.simulation().now(),
-        PartitionProduceResponse::default(),
-    );
+    backend.admit(&frame.broker, id, &key, &batch.header).map_err(|error| match error {
+        ResponseError::TransactionAbortable if frame.header.version < ABORTABLE_VERSION => {
+            ResponseError::InvalidTxnState
+        }
+        error => error,
+    })?;
+    let (now, mut response) = (backend.simulation().now(), PartitionProduceResponse::default());
     if backend.settings.stamps_records(topic) {
         response.log_append_time_ms = backend.records.timestamp(now);
         batch.stamp(response.log_append_time_ms);

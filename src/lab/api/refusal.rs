@@ -17,11 +17,7 @@ pub(super) fn response(request: &Json, error: i16) -> Json {
             let partitions = each(topic, &["partitions", "partitionIndexes"], &|partition| {
                 let index = partition.get("partitionIndex").unwrap_or(partition);
                 let result = with(failed(), "partitionErrorCode", number(error));
-                with(
-                    with(result, "partitionIndex", index.clone()),
-                    "committedOffset",
-                    number(-1),
-                )
+                with(with(result, "partitionIndex", index.clone()), "committedOffset", number(-1))
             });
             object([
                 ("name", name(topic.get("name").unwrap_or(topic))),
@@ -30,11 +26,7 @@ pub(super) fn response(request: &Json, error: i16) -> Json {
         })
     };
     let groups = each(request, &["groups", "groupIds", "groupsNames"], &|group| {
-        with(
-            failed(),
-            "groupId",
-            name(group.get("groupId").unwrap_or(group)),
-        )
+        with(failed(), "groupId", name(group.get("groupId").unwrap_or(group)))
     });
     let coordinators = each(request, &["coordinatorKeys"], &|key| {
         with(with(failed(), "key", name(key)), "nodeId", number(-1))
@@ -42,10 +34,7 @@ pub(super) fn response(request: &Json, error: i16) -> Json {
     object([
         ("errorCode", number(error)),
         ("nodeId", number(-1)),
-        (
-            "memberId",
-            string(literal(text_of(request, "memberId").unwrap_or_default())),
-        ),
+        ("memberId", string(literal(text_of(request, "memberId").unwrap_or_default()))),
         ("coordinators", coordinators),
         ("topics", topics("partitions")),
         ("resultsByTopic", topics("resultsByPartition")),

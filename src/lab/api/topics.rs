@@ -58,14 +58,9 @@ pub(super) fn create_missing(backend: &mut Backend, names: &BTreeSet<&str>) {
 
 pub(super) fn create(backend: &mut Backend, frame: &Frame) -> Handled {
     let request: CreateTopicsRequest = frame.decode()?;
-    let results = request
-        .topics
-        .iter()
-        .map(|topic| create_one(backend, topic, request.validate_only));
-    respond(
-        frame.header,
-        &CreateTopicsResponse::default().with_topics(results.collect()),
-    )
+    let results =
+        request.topics.iter().map(|topic| create_one(backend, topic, request.validate_only));
+    respond(frame.header, &CreateTopicsResponse::default().with_topics(results.collect()))
 }
 
 fn create_one(
@@ -87,12 +82,7 @@ fn create_one(
     let invalid = invalid.or_else(|| settings::check_together(&overrides).err());
     let change = check_replication(backend, topic)
         .and_then(|()| creation(backend, name, count))
-        .and_then(|step| {
-            invalid
-                .is_none()
-                .then_some(step)
-                .ok_or(ResponseError::InvalidConfig)
-        });
+        .and_then(|step| invalid.is_none().then_some(step).ok_or(ResponseError::InvalidConfig));
     let reason = match change {
         Err(ResponseError::InvalidConfig) => invalid,
         Err(ResponseError::PolicyViolation) => Some(too_many_topics()),
@@ -107,10 +97,7 @@ fn create_one(
         .with_error_code(commit(backend, change, validate_only))
         .with_error_message(reason.map(|reason| text(&reason.text())));
     if let Some(created) = backend.topology.topics.get(name).filter(|_| is_created) {
-        let replicas = created
-            .partitions
-            .first()
-            .map_or(0, |first| first.replicas.len());
+        let replicas = created.partitions.first().map_or(0, |first| first.replicas.len());
         (result.topic_id, result.num_partitions) = (created.id, count);
         result.replication_factor = i16::try_from(replicas).unwrap_or_default();
         backend.settings.topics.insert(name.into(), overrides);
@@ -137,42 +124,25 @@ pub(super) fn expand(backend: &mut Backend, frame: &Frame) -> Handled {
             .with_name(topic.name.clone())
             .with_error_code(commit(backend, change, request.validate_only))
     });
-    respond(
-        frame.header,
-        &CreatePartitionsResponse::default().with_results(results.collect()),
-    )
+    respond(frame.header, &CreatePartitionsResponse::default().with_results(results.collect()))
 }
 
 pub(super) fn delete(backend: &mut Backend, frame: &Frame) -> Handled {
     let request: DeleteTopicsRequest = frame.decode()?;
-    let by_name = request
-        .topic_names
-        .into_iter()
-        .map(|name| (Some(name), Uuid::nil()));
-    let others = request
-        .topics
-        .into_iter()
-        .map(|topic| (topic.name, topic.topic_id));
+    let by_name = request.topic_names.into_iter().map(|name| (Some(name), Uuid::nil()));
+    let others = request.topics.into_iter().map(|topic| (topic.name, topic.topic_id));
     let results = by_name.chain(others).map(|(name, id)| {
         let name = name.or_else(|| Some(text(backend.topology.topic_name(id)?)));
-        let change = name
-            .as_ref()
-            .ok_or(ResponseError::UnknownTopicId)
-            .and_then(|name| {
-                partition_count(backend, name)?;
-                Ok(ClusterStep::DeleteTopic {
-                    topic: name.as_str().into(),
-                })
-            });
+        let change = name.as_ref().ok_or(ResponseError::UnknownTopicId).and_then(|name| {
+            partition_count(backend, name)?;
+            Ok(ClusterStep::DeleteTopic { topic: name.as_str().into() })
+        });
         DeletableTopicResult::default()
             .with_error_code(commit(backend, change, false))
             .with_name(name)
             .with_topic_id(id)
     });
-    respond(
-        frame.header,
-        &DeleteTopicsResponse::default().with_responses(results.collect()),
-    )
+    respond(frame.header, &DeleteTopicsResponse::default().with_responses(results.collect()))
 }
 
 fn creation(backend: &Backend, name: &str, partitions: i32) -> Change {
@@ -187,10 +157,7 @@ fn creation(backend: &Backend, name: &str, partitions: i32) -> Change {
     if collides || name == OFFSETS_TOPIC || check_topic_name(name).is_err() {
         return Err(ResponseError::InvalidTopicException);
     }
-    within_limits(
-        backend,
-        ClusterStep::create_topic(name, grown(0, partitions)?),
-    )
+    within_limits(backend, ClusterStep::create_topic(name, grown(0, partitions)?))
 }
 
 /// kaas has no replicas, so any factor will do there.
@@ -199,9 +166,7 @@ fn check_replication(backend: &Backend, topic: &CreatableTopic) -> Result<(), Re
     let is_valid = backend.flavor == Flavor::Kaas
         || i32::from(topic.replication_factor) == DEFAULT
         || usize::try_from(topic.replication_factor).is_ok_and(|factor| possible.contains(&factor));
-    is_valid
-        .then_some(())
-        .ok_or(ResponseError::InvalidReplicationFactor)
+    is_valid.then_some(()).ok_or(ResponseError::InvalidReplicationFactor)
 }
 
 /// The wanted partition count, which must be higher than the current one.
@@ -212,9 +177,7 @@ fn grown(current: u32, wanted: i32) -> Result<u32, ResponseError> {
 
 fn within_limits(backend: &Backend, step: ClusterStep) -> Change {
     let has_room = backend.has_room_for([&step]);
-    has_room
-        .then_some(step)
-        .ok_or(ResponseError::PolicyViolation)
+    has_room.then_some(step).ok_or(ResponseError::PolicyViolation)
 }
 
 fn partition_count(backend: &Backend, name: &str) -> Result<u32, ResponseError> {

@@ -23,9 +23,7 @@ const COMMIT_ABORTABLE_VERSION: i16 = 4;
 pub(super) fn init(backend: &mut Backend, frame: &Frame) -> Handled {
     let request: InitProducerIdRequest = frame.decode()?;
     if let Some(id) = &request.transactional_id {
-        backend
-            .check_transactional_id(id)
-            .map_err(|reason| frame.header.invalid(reason))?;
+        backend.check_transactional_id(id).map_err(|reason| frame.header.invalid(reason))?;
         if backend.flavor == Flavor::Kaas {
             return groups::handle::<InitProducerIdRequest, InitProducerIdResponse>(backend, frame);
         }
@@ -44,10 +42,7 @@ pub(super) fn init(backend: &mut Backend, frame: &Frame) -> Handled {
     });
     let (id, epoch) = result.unwrap_or((-1, -1));
     let response = InitProducerIdResponse::default()
-        .with_error_code(code(
-            result.err(),
-            frame.header.version >= INIT_FENCED_VERSION,
-        ))
+        .with_error_code(code(result.err(), frame.header.version >= INIT_FENCED_VERSION))
         .with_producer_id(id.into())
         .with_producer_epoch(epoch);
     respond(frame.header, &response)
@@ -60,27 +55,16 @@ pub(super) fn add_partitions(backend: &mut Backend, frame: &Frame) -> Handled {
         );
     }
     let request: AddPartitionsToTxnRequest = frame.decode()?;
-    let (id, topics) = (
-        &request.v3_and_below_transactional_id,
-        &request.v3_and_below_topics,
-    );
-    let producer = (
-        request.v3_and_below_producer_id.0,
-        request.v3_and_below_producer_epoch,
-    );
+    let (id, topics) = (&request.v3_and_below_transactional_id, &request.v3_and_below_topics);
+    let producer = (request.v3_and_below_producer_id.0, request.v3_and_below_producer_epoch);
     let key = |backend: &Backend, topic: &str, index: i32| {
-        let key = (
-            backend.topology.topics.get_key_value(topic)?.0.clone(),
-            index,
-        );
+        let key = (backend.topology.topics.get_key_value(topic)?.0.clone(), index);
         backend.topology.partition(&key).map(|_| key)
     };
-    let wanted = topics
-        .iter()
-        .flat_map(|topic| topic.partitions.iter().map(move |index| (topic, *index)));
-    let keys: Option<Vec<_>> = wanted
-        .map(|(topic, index)| key(backend, &topic.name, index))
-        .collect();
+    let wanted =
+        topics.iter().flat_map(|topic| topic.partitions.iter().map(move |index| (topic, *index)));
+    let keys: Option<Vec<_>> =
+        wanted.map(|(topic, index)| key(backend, &topic.name, index)).collect();
     let result = frame.check().and_then(|()| {
         let keys = keys.ok_or(ResponseError::OperationNotAttempted)?;
         backend.check_coordinator(&frame.broker, id)?;
@@ -113,23 +97,14 @@ pub(super) fn add_offsets(backend: &mut Backend, frame: &Frame) -> Handled {
         return groups::handle::<AddOffsetsToTxnRequest, AddOffsetsToTxnResponse>(backend, frame);
     }
     let request: AddOffsetsToTxnRequest = frame.decode()?;
-    let (id, producer) = (
-        &request.transactional_id,
-        (request.producer_id.0, request.producer_epoch),
-    );
+    let (id, producer) =
+        (&request.transactional_id, (request.producer_id.0, request.producer_epoch));
     let result = frame.check().and_then(|()| {
         backend.check_coordinator(&frame.broker, id)?;
-        backend.add_to_transaction(
-            id,
-            producer,
-            vec![backend.offsets_partition(&request.group_id)],
-        )
+        backend.add_to_transaction(id, producer, vec![backend.offsets_partition(&request.group_id)])
     });
     let error = code(result.err(), frame.header.version >= FENCED_VERSION);
-    respond(
-        frame.header,
-        &AddOffsetsToTxnResponse::default().with_error_code(error),
-    )
+    respond(frame.header, &AddOffsetsToTxnResponse::default().with_error_code(error))
 }
 
 pub(super) fn end(backend: &mut Backend, frame: &Frame) -> Handled {
@@ -137,19 +112,14 @@ pub(super) fn end(backend: &mut Backend, frame: &Frame) -> Handled {
         return groups::handle::<EndTxnRequest, EndTxnResponse>(backend, frame);
     }
     let request: EndTxnRequest = frame.decode()?;
-    let (id, producer) = (
-        &request.transactional_id,
-        (request.producer_id.0, request.producer_epoch),
-    );
+    let (id, producer) =
+        (&request.transactional_id, (request.producer_id.0, request.producer_epoch));
     let result = frame.check().and_then(|()| {
         backend.check_coordinator(&frame.broker, id)?;
         backend.end_transaction(id, producer, request.committed)
     });
     let error = code(result.err(), frame.header.version >= FENCED_VERSION);
-    respond(
-        frame.header,
-        &EndTxnResponse::default().with_error_code(error),
-    )
+    respond(frame.header, &EndTxnResponse::default().with_error_code(error))
 }
 
 /// Kafka's group coordinator first asks the transaction coordinator. kaas checks nothing.
@@ -159,9 +129,7 @@ pub(super) fn commit_offsets(backend: &mut Backend, frame: &Frame) -> Handled {
         let request: TxnOffsetCommitRequest = frame.decode()?;
         let producer = (request.producer_id.0, request.producer_epoch);
         let partition = backend.offsets_partition(&request.group_id);
-        let verified = backend
-            .transactions
-            .verify(&request.transactional_id, producer, &partition);
+        let verified = backend.transactions.verify(&request.transactional_id, producer, &partition);
         frame.error = frame.error.or(verified.err().map(|error| match error {
             ResponseError::TransactionAbortable
                 if frame.header.version < COMMIT_ABORTABLE_VERSION =>

@@ -22,24 +22,14 @@ const NETWORK_FAULTS: [ClusterCommand; 4] = [Cut, Lose, Delay, Fail];
 impl Backend {
     /// Applies a user's steps. A change of a broker first switches on automatic failover.
     pub(crate) fn command(&mut self, steps: &[Json]) -> Result<(), ArgumentError> {
-        let is_immediate = |step: &Json| {
-            ["at", "response", "pending"]
-                .iter()
-                .all(|key| step.get(key).is_none())
-        };
-        if let Some(step) = steps
-            .iter()
-            .find(|step| !is_command(step) || !is_immediate(step))
-        {
-            return Err(Message::new(keys::LAB_STEP_KIND)
-                .with("step", brief(step))
-                .into());
+        let is_immediate =
+            |step: &Json| ["at", "response", "pending"].iter().all(|key| step.get(key).is_none());
+        if let Some(step) = steps.iter().find(|step| !is_command(step) || !is_immediate(step)) {
+            return Err(Message::new(keys::LAB_STEP_KIND).with("step", brief(step)).into());
         }
         if let Some(number) = steps.iter().find_map(number_in_name) {
             let name = format!("{RECORDED_PREFIX}{number}");
-            return Err(Message::new(keys::LAB_NAME_RESERVED)
-                .with("name", name)
-                .into());
+            return Err(Message::new(keys::LAB_NAME_RESERVED).with("name", name).into());
         }
         if steps.is_empty() {
             return Ok(());
@@ -68,9 +58,8 @@ pub(crate) fn fault_label(steps: &[Json]) -> Option<String> {
         ClusterCommand::of(step).filter(|command| {
             BROKER_CHANGES.contains(command) || NETWORK_FAULTS.contains(command)
         })?;
-        let words = ["cluster", "rpc", "error", "broker"]
-            .iter()
-            .filter_map(|key| text_of(step, key));
+        let words =
+            ["cluster", "rpc", "error", "broker"].iter().filter_map(|key| text_of(step, key));
         Some(Vec::from_iter(words).join(" "))
     };
     let labels = Vec::from_iter(steps.iter().filter_map(label));

@@ -114,9 +114,7 @@ impl Backend {
             backend.advance_to(*at)?;
             if let Err(error) = backend.replay(steps) {
                 let notice = Message::new(keys::LAB_STEP_SKIPPED).with("at", *at);
-                backend
-                    .notices
-                    .push(notice.with("reason", vec![reason(error)]));
+                backend.notices.push(notice.with("reason", vec![reason(error)]));
             }
         }
         backend.advance_to(prelude.end)?;
@@ -150,37 +148,23 @@ impl Backend {
     }
 
     pub(super) fn checkpoint(&self) -> Option<String> {
-        self.journal
-            .checkpoint(&self.parser.context, &self.simulation)?
-            .to_text()
+        self.journal.checkpoint(&self.parser.context, &self.simulation)?.to_text()
     }
 
     /// When [`Self::advance_to`] next has work.
     pub(super) fn next_deadline(&self) -> Option<Millis> {
         let simulated = self.simulation.next_deadline().map(|next| next.at);
-        [
-            simulated,
-            self.transactions.due,
-            self.markers.due,
-            self.producer.due(),
-            self.observer.due,
-        ]
-        .into_iter()
-        .flatten()
-        .min()
+        [simulated, self.transactions.due, self.markers.due, self.producer.due(), self.observer.due]
+            .into_iter()
+            .flatten()
+            .min()
     }
 
     pub(super) fn check_groups(&mut self) {
-        let mut offsets = self
-            .topology
-            .topics
-            .get(OFFSETS_TOPIC)
-            .into_iter()
-            .flat_map(|topic| &topic.partitions);
-        let blocks_commits = offsets.any(|partition| {
-            self.topology
-                .lacks_replicas(partition, self.settings.min_isr)
-        });
+        let mut offsets =
+            self.topology.topics.get(OFFSETS_TOPIC).into_iter().flat_map(|topic| &topic.partitions);
+        let blocks_commits =
+            offsets.any(|partition| self.topology.lacks_replicas(partition, self.settings.min_isr));
         if std::mem::take(&mut self.network.has_blocked) || self.network.has_cut() || blocks_commits
         {
             self.observer.suspend_deadlines_until(self.simulation.now());
@@ -193,18 +177,13 @@ impl Backend {
     }
 
     pub(super) const fn state(&self) -> LabState<'_> {
-        LabState {
-            simulation: &self.simulation,
-            topology: &self.topology,
-            records: &self.records,
-        }
+        LabState { simulation: &self.simulation, topology: &self.topology, records: &self.records }
     }
 
     /// Keeps the records within their limit.
     pub(super) fn trim_records(&mut self) {
         let had_dropped = self.observer.has_dropped_records;
-        self.records
-            .trim(&mut |key, log| self.observer.before_drop(key, log));
+        self.records.trim(&mut |key, log| self.observer.before_drop(key, log));
         if self.observer.has_dropped_records && !had_dropped {
             self.notices.push(keys::LAB_RECORDS_DROPPED.into());
         }
@@ -261,22 +240,12 @@ impl Backend {
         sender: Option<Sender>,
     ) -> Result<u64, Message> {
         let steps = std::slice::from_ref(&step);
-        let writes = matches!(
-            text_of(&step, "request"),
-            Some("OffsetCommit" | "OffsetDelete" | "EndTxn")
-        );
+        let writes =
+            matches!(text_of(&step, "request"), Some("OffsetCommit" | "OffsetDelete" | "EndTxn"));
         let known_losses = writes.then(|| self.latest_losses());
-        self.parser
-            .apply(steps, &mut self.simulation)
-            .map_err(reason)?;
-        known_losses
-            .iter()
-            .for_each(|known| self.report_losses(known));
-        let sent = self
-            .simulation
-            .network()
-            .requests()
-            .rfind(|sent| sent.is_scripted);
+        self.parser.apply(steps, &mut self.simulation).map_err(reason)?;
+        known_losses.iter().for_each(|known| self.report_losses(known));
+        let sent = self.simulation.network().requests().rfind(|sent| sent.is_scripted);
         let id = sent.map_or(0, |sent| sent.id);
         self.sent.insert(id, (version, sender));
         self.journal.push(self.simulation.now(), steps);
@@ -346,8 +315,7 @@ impl Backend {
                     sender.member = given.map_or(sender.member, Arc::from);
                     self.observer.record_member_request(sender, envelope.at);
                 }
-                self.transcript
-                    .add_response(envelope.at, envelope.request, &response);
+                self.transcript.add_response(envelope.at, envelope.request, &response);
                 self.responses.push_back((envelope.request, response));
             }
         }
@@ -356,10 +324,7 @@ impl Backend {
             self.topology.update(self.simulation.system());
         }
         let deleted: Vec<_> = events.iter().filter_map(deleted_topic).collect();
-        for event in events
-            .into_iter()
-            .filter(|event| !is_successful_heartbeat(event))
-        {
+        for event in events.into_iter().filter(|event| !is_successful_heartbeat(event)) {
             self.observe(&event, input);
             if self.events.len() == limits::EVENTS {
                 self.events.pop_front();
@@ -383,8 +348,7 @@ impl Backend {
 
     fn observe(&mut self, event: &Event, input: Input) {
         if let Ok(cluster) = self.simulation.system().kaas() {
-            self.markers
-                .observe(event, cluster, &self.topology, &mut self.records);
+            self.markers.observe(event, cluster, &self.topology, &mut self.records);
         }
         if std::mem::take(&mut self.markers.has_merged) {
             self.hint(keys::LAB_KAAS_MARKER_REPLACED.into());
@@ -409,8 +373,7 @@ impl Backend {
             EventKind::BrokerStopped => self.stopped.extend(event.broker.clone()),
             EventKind::OffsetsStored { offsets, .. } if input == Input::Simulated => {
                 for stored in offsets {
-                    self.records
-                        .extend_to((stored.topic.clone(), stored.partition), stored.offset);
+                    self.records.extend_to((stored.topic.clone(), stored.partition), stored.offset);
                 }
             }
             _ => {}
@@ -429,10 +392,7 @@ impl Backend {
 
 fn deleted_topic(event: &Event) -> Option<Arc<str>> {
     match &event.what {
-        EventKind::TopicChanged {
-            topic,
-            partitions: 0,
-        } => Some(topic.clone()),
+        EventKind::TopicChanged { topic, partitions: 0 } => Some(topic.clone()),
         _ => None,
     }
 }

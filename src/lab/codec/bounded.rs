@@ -96,11 +96,7 @@ impl Buf for Bounded {
     }
 
     fn chunk(&self) -> &[u8] {
-        if self.fields_left == 0 {
-            &[]
-        } else {
-            &self.bytes
-        }
+        if self.fields_left == 0 { &[] } else { &self.bytes }
     }
 
     fn advance(&mut self, count: usize) {

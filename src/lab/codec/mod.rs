@@ -59,11 +59,7 @@ impl Frame {
             bounded::decode::<RequestHeader>(&bytes, api.request_header_version(version))
                 .map_err(malformed)?;
         Ok(Self {
-            header: Header {
-                api,
-                version,
-                correlation_id: header.correlation_id,
-            },
+            header: Header { api, version, correlation_id: header.correlation_id },
             client_id: header.client_id.unwrap_or_default().as_str().into(),
             connection,
             error: None,
@@ -80,9 +76,7 @@ impl Frame {
     /// Decodes the body. Bytes after it are ignored, as Kafka does.
     pub(super) fn decode<Request: Decodable>(&self) -> Result<Request, Message> {
         let decoded = bounded::decode(&self.body, self.header.version);
-        decoded
-            .map(|(request, _)| request)
-            .map_err(|reason| self.header.invalid(reason))
+        decoded.map(|(request, _)| request).map_err(|reason| self.header.invalid(reason))
     }
 }
 

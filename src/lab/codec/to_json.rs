@@ -40,9 +40,7 @@ scalars! {
 impl ToJson for Uuid {
     fn to_json(&self, topology: &Topology) -> Json {
         let known = topology.topic_ids.get(self);
-        escaped(&string(
-            known.map_or_else(|| self.to_string(), ToString::to_string),
-        ))
+        escaped(&string(known.map_or_else(|| self.to_string(), ToString::to_string)))
     }
 }
 
@@ -146,18 +144,9 @@ structs! {
 impl ToJson for messages::AddPartitionsToTxnRequest {
     fn to_json(&self, topology: &Topology) -> Json {
         object([
-            (
-                "transactionalId",
-                self.v3_and_below_transactional_id.to_json(topology),
-            ),
-            (
-                "producerId",
-                self.v3_and_below_producer_id.to_json(topology),
-            ),
-            (
-                "producerEpoch",
-                self.v3_and_below_producer_epoch.to_json(topology),
-            ),
+            ("transactionalId", self.v3_and_below_transactional_id.to_json(topology)),
+            ("producerId", self.v3_and_below_producer_id.to_json(topology)),
+            ("producerEpoch", self.v3_and_below_producer_epoch.to_json(topology)),
             ("topics", self.v3_and_below_topics.to_json(topology)),
         ])
     }

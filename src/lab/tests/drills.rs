@@ -45,8 +45,7 @@ fn an_outage_drill_lasts_until_its_broker_restarts() {
     let mut lab = Lab::with_drill(2).unwrap();
     lab.advance_to(600_000);
     assert!(!reports_solved(&mut lab));
-    lab.apply(r#"{"cluster": "restart", "broker": "kafka-1"}"#)
-        .unwrap();
+    lab.apply(r#"{"cluster": "restart", "broker": "kafka-1"}"#).unwrap();
     lab.advance_to(700_000);
     assert!(reports_solved(&mut lab));
 }

@@ -28,8 +28,7 @@ fn the_broker_that_stopped_first_waits_for_the_last_leader() {
     let mut lab = start_from(Source::Empty, json!({"flavor": "kafka", "brokers": 2}));
     let [first, last] = [0, 1].map(|index| lab.brokers()[index].id.clone());
     let apply = |lab: &mut Lab, step: &str, broker: &str| {
-        lab.apply(&json!({"cluster": step, "broker": broker}).to_string())
-            .unwrap();
+        lab.apply(&json!({"cluster": step, "broker": broker}).to_string()).unwrap();
         lab.drain_output();
     };
     apply(&mut lab, "shutdown", &first);

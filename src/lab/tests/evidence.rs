@@ -11,10 +11,7 @@ use super::wire::Request;
 #[track_caller]
 fn assert_verdict(report: &Report, status: Status, part: &str) {
     let headline = report.headline.text();
-    assert!(
-        report.status == status && headline.contains(part),
-        "{report:#?}"
-    );
+    assert!(report.status == status && headline.contains(part), "{report:#?}");
     let coverage = &report.coverage;
     assert!(status != Status::Passed || coverage.missing.is_empty() && !coverage.read.is_empty());
 }
@@ -27,10 +24,7 @@ fn assert_passes(report: &Report) {
 /// The lab writes to these topics, and `billing` reads those.
 fn billing(written: &[&'static str], read: &[&'static str]) -> Service {
     let topics = serde_json::Map::from_iter(
-        [written, read]
-            .concat()
-            .iter()
-            .map(|topic| ((*topic).to_owned(), json!(1))),
+        [written, read].concat().iter().map(|topic| ((*topic).to_owned(), json!(1))),
     );
     let mut service = Service::new(&json!({"topics": topics}));
     service.produce(written);
@@ -99,9 +93,7 @@ fn beside_a_lossy_audit(tags: bool) -> Service {
         for (group, values) in fetched {
             for value in values.iter().step_by(if group == "audit" { 2 } else { 1 }) {
                 let tag = if tags { "orrery-group:" } else { "" };
-                service
-                    .lab
-                    .processed_in(None, &format!("{tag}{group} {value}"));
+                service.lab.processed_in(None, &format!("{tag}{group} {value}"));
             }
             service.commit(group);
         }
@@ -127,9 +119,7 @@ fn reports_that_name_their_group_count_only_for_it_and_one_group_can_be_judged_a
     conditions.group = Some("billing".to_owned());
     let report = service.lab.report(&conditions);
     assert_passes(&report);
-    let [group] = &report.groups[..] else {
-        panic!("{report:?}")
-    };
+    let [group] = &report.groups[..] else { panic!("{report:?}") };
     assert_eq!((group.lost, group.processed_again), (Some(0), Some(0)));
 }
 
@@ -194,10 +184,7 @@ fn a_lost_response_of_one_group_hides_no_stall_of_another() {
     assert!(!service.commit("audit"));
     service.run(55, |_| {});
     let groups = service.report(&[]).groups;
-    assert_eq!(
-        Vec::from_iter(groups.iter().map(|group| group.is_stuck)),
-        [false, true]
-    );
+    assert_eq!(Vec::from_iter(groups.iter().map(|group| group.is_stuck)), [false, true]);
 }
 
 #[test]
@@ -226,15 +213,8 @@ fn an_exit_and_an_unclean_stop_are_said_at_once() {
     let report = service.report(&[]);
     assert_passes(&report);
     let problems = report.problems.iter().map(|own| (own.code, own.fails));
-    assert_eq!(
-        Vec::from_iter(problems),
-        [(ProblemCode::UncleanStop, false); 2]
-    );
-    assert_verdict(
-        &service.report(&["unclean-stop"]),
-        Status::Failed,
-        "was killed",
-    );
+    assert_eq!(Vec::from_iter(problems), [(ProblemCode::UncleanStop, false); 2]);
+    assert_verdict(&service.report(&["unclean-stop"]), Status::Failed, "was killed");
     service.lab.exited(1, "exit code 3");
     service.response();
     assert_eq!(service.notices, ["lab-problem-notice"; 3]);
@@ -245,11 +225,7 @@ fn an_exit_and_an_unclean_stop_are_said_at_once() {
 #[test]
 fn a_missing_topic_is_said_once() {
     let mut service = Service::new(&json!({}));
-    let metadata = Request::new(3, 4)
-        .i32(2)
-        .text("order")
-        .text("orders")
-        .raw(&[0]);
+    let metadata = Request::new(3, 4).i32(2).text("order").text("orders").raw(&[0]);
     for _ in 0..2 {
         service.send("test", "kafka-0", &metadata).unwrap();
     }
@@ -276,13 +252,8 @@ fn a_verdict_outlasts_the_change_from_the_consumer_protocol_to_the_classic_one()
     service.lab.drain_events();
     service.join("billing", &["orders"]);
     let events = service.lab.drain_events();
-    let removals = events
-        .iter()
-        .filter(|event| format!("{:?}", event.what) == "GroupRemoved");
-    assert_eq!(
-        Vec::from_iter(removals.map(|event| event.deletes_group())),
-        [false]
-    );
+    let removals = events.iter().filter(|event| format!("{:?}", event.what) == "GroupRemoved");
+    assert_eq!(Vec::from_iter(removals.map(|event| event.deletes_group())), [false]);
     let report = service.report(&[]);
     assert_verdict(&report, Status::Failed, "never reported as processed: 1.");
     assert_eq!(report.groups[0].skipped, Some(0));
@@ -320,12 +291,7 @@ fn an_open_transaction_is_no_stall_of_the_consumer() {
     let report = service.report(&[]);
     let group = &report.groups[0];
     assert!(group.is_stuck && group.problems.is_empty(), "{report:#?}");
-    assert!(
-        group
-            .unknown
-            .iter()
-            .any(|own| own.key.id == "lab-unknown-transaction")
-    );
+    assert!(group.unknown.iter().any(|own| own.key.id == "lab-unknown-transaction"));
 }
 
 #[test]
@@ -344,10 +310,7 @@ fn too_few_replicas_for_a_commit_are_no_stall_of_the_consumer() {
     service.apply(&json!({"cluster": "shutdown", "broker": other}));
     service.run(150, work);
     let group = service.report(&[]).groups.remove(0);
-    assert!(
-        group.lag >= 140 && !group.is_stuck && group.status != Status::Failed,
-        "{group:#?}"
-    );
+    assert!(group.lag >= 140 && !group.is_stuck && group.status != Status::Failed, "{group:#?}");
 }
 
 #[test]
@@ -364,10 +327,7 @@ fn a_leader_that_returns_makes_no_second_owner() {
         service.run(1, work);
         leaders.push(leader(&mut service));
     }
-    assert!(
-        leaders[0] != leaders[1] && leaders[..2] == leaders[2..],
-        "{leaders:?}"
-    );
+    assert!(leaders[0] != leaders[1] && leaders[..2] == leaders[2..], "{leaders:?}");
     assert_eq!(service.report(&[]).groups[0].two_owners, Some(vec![]));
 }
 
@@ -406,11 +366,7 @@ fn a_group_that_reports_nothing_cannot_pass_a_check_for_lost_records() {
         service.commit("billing");
     });
     assert_passes(&service.report(&[]));
-    assert_verdict(
-        &service.report(&["lost"]),
-        Status::Unknown,
-        "has not reported any record",
-    );
+    assert_verdict(&service.report(&["lost"]), Status::Unknown, "has not reported any record");
 }
 
 #[test]
@@ -425,34 +381,17 @@ fn the_loss_of_transactional_offsets_on_kaas_is_named() {
             let init = Request::new(22, 0).text(&id).i32(60_000);
             let mut body = service.send("test", &broker.id, &init)?.split_off(4);
             let is_coordinator = body.get_i16() == 0;
-            is_coordinator.then(|| {
-                (
-                    id.clone(),
-                    broker.id.clone(),
-                    body.get_i64(),
-                    body.get_i16(),
-                )
-            })
+            is_coordinator.then(|| (id.clone(), broker.id.clone(), body.get_i64(), body.get_i16()))
         })
     });
     let (id, broker, producer, epoch) = elsewhere.unwrap();
     let of_producer = |key| Request::new(key, 0).text(&id).i64(producer).i16(epoch);
     service.send("test", &broker, &of_producer(25).text("billing"));
-    let commit = Request::new(28, 0)
-        .text(&id)
-        .text("billing")
-        .i64(producer)
-        .i16(epoch);
+    let commit = Request::new(28, 0).text(&id).text("billing").i64(producer).i16(epoch);
     let commit = commit.i32(1).text("orders").i32(1).i32(0).i64(1).text("");
     service.ask_coordinator("billing", &commit);
     service.send("test", &broker, &of_producer(26).raw(&[1]));
     let key = "lab-kaas-transactional-offsets";
     assert_eq!(service.notices, [key]);
-    assert!(
-        service
-            .report(&[])
-            .notes
-            .iter()
-            .any(|note| note.key.id == key)
-    );
+    assert!(service.report(&[]).notes.iter().any(|note| note.key.id == key));
 }

@@ -9,10 +9,7 @@ use super::wire::{Request, join, start_from};
 
 fn commit(partitions: &[i32], offset: i64) -> Vec<u8> {
     let request = Request::new(8, 2).text("g").i32(-1).text("").i64(-1);
-    let request = request
-        .i32(1)
-        .text("events")
-        .i32(partitions.len().try_into().unwrap());
+    let request = request.i32(1).text("events").i32(partitions.len().try_into().unwrap());
     let add = |request: Request, partition: &i32| request.i32(*partition).i64(offset).text("");
     partitions.iter().fold(request, add).frame()
 }
@@ -43,14 +40,9 @@ fn after_a_kill(steps: Value, requests: &[Vec<u8>]) -> (usize, bool) {
     let notices = lab.drain_output().into_iter().filter(
         |output| matches!(output, Output::Log(message) if message.text().contains("lost the offset of \"events/1\".")),
     );
-    let outcome = follow(&mut follower(&lab), &lab)
-        .outcome(Flavor::Kaas)
-        .unwrap();
+    let outcome = follow(&mut follower(&lab), &lab).outcome(Flavor::Kaas).unwrap();
     assert!(outcome.finished);
-    (
-        notices.count(),
-        !outcome.effects.offsets_overwritten.is_empty(),
-    )
+    (notices.count(), !outcome.effects.offsets_overwritten.is_empty())
 }
 
 #[test]
@@ -64,12 +56,7 @@ fn a_partial_commit_before_the_rejoin_loses_the_other_offsets() {
 #[test]
 fn a_commit_repairs_the_loss_only_until_the_offset_is_fetched() {
     for (fetched, is_lost) in [(0, false), (1, true)] {
-        let requests = [
-            commit(&[0], 6),
-            join().frame(),
-            fetch(fetched),
-            commit(&[1], 9),
-        ];
+        let requests = [commit(&[0], 6), join().frame(), fetch(fetched), commit(&[1], 9)];
         assert_eq!(after_a_kill(json!([]), &requests), (1, is_lost));
     }
 }

@@ -13,22 +13,15 @@ fn advertised(lab: &mut Lab) -> BTreeSet<(i16, i16)> {
     let mut body = Request::new(18, 0).call(lab);
     assert_eq!(body.get_i16(), 0);
     let apis = (0..body.get_i32()).map(|_| [(); 3].map(|()| body.get_i16()));
-    apis.flat_map(|[key, first, last]| (first..=last).map(move |version| (key, version)))
-        .collect()
+    apis.flat_map(|[key, first, last]| (first..=last).map(move |version| (key, version))).collect()
 }
 
 /// One request per API version, encoded from the message definitions of Kafka 4.4.0.
 fn samples() -> Vec<Bytes> {
     let entries = std::fs::read_dir(tests().join("../fuzz/corpus/lab")).unwrap();
     let mut paths: BTreeSet<_> = entries.map(|entry| entry.unwrap().path()).collect();
-    paths.retain(|path| {
-        path.extension()
-            .is_some_and(|extension| extension == "frames")
-    });
-    let mut bytes: Bytes = paths
-        .iter()
-        .flat_map(|path| std::fs::read(path).unwrap())
-        .collect();
+    paths.retain(|path| path.extension().is_some_and(|extension| extension == "frames"));
+    let mut bytes: Bytes = paths.iter().flat_map(|path| std::fs::read(path).unwrap()).collect();
     let next = || {
         let size = usize::try_from(bytes.clone().try_get_u32().ok()?).unwrap();
         Some(bytes.split_to(4 + size))
@@ -84,9 +77,8 @@ fn every_version_of_a_request_can_get_a_chosen_error() {
         for frame in samples() {
             let mut header = frame.slice(4..);
             let api = (header.get_i16(), header.get_i16());
-            let name = names
-                .split(',')
-                .find_map(|entry| entry.strip_prefix(&format!("{} ", api.0)));
+            let name =
+                names.split(',').find_map(|entry| entry.strip_prefix(&format!("{} ", api.0)));
             // The sample of Produce v13 names its topic by an id that does not exist.
             let Some(name) = name.filter(|_| served.contains(&api) && api != (0, 13)) else {
                 continue;
@@ -96,10 +88,7 @@ fn every_version_of_a_request_can_get_a_chosen_error() {
             lab.apply(&step.to_string()).unwrap();
             lab.receive(1, &frame);
             let [(_, body)] = responses(&mut lab).try_into().unwrap();
-            assert!(
-                body.windows(2).any(|code| code == [0, 89]),
-                "{flavor} {api:?}"
-            );
+            assert!(body.windows(2).any(|code| code == [0, 89]), "{flavor} {api:?}");
             lab.flushed(1);
         }
     }
@@ -120,10 +109,7 @@ fn kaas_explains_once_why_it_returns_no_offsets() {
         let mut lab = start(flavor);
         lab.receive(1, &Request::new(9, 2).text("g").i32(-1).frame().repeat(2));
         let output = lab.drain_output();
-        output
-            .iter()
-            .filter(|output| matches!(output, Output::Log(_)))
-            .count()
+        output.iter().filter(|output| matches!(output, Output::Log(_))).count()
     });
     assert_eq!(notices, [1, 0]);
 }
@@ -137,10 +123,7 @@ fn a_newer_api_versions_request_gets_the_supported_ranges() {
 #[test]
 fn responses_keep_their_order_however_the_bytes_arrive() {
     let mut lab = start("kafka");
-    for byte in [join(), Request::new(18, 0), Request::new(16, 0)]
-        .iter()
-        .flat_map(Request::frame)
-    {
+    for byte in [join(), Request::new(18, 0), Request::new(16, 0)].iter().flat_map(Request::frame) {
         lab.receive(1, &[byte]);
     }
     assert_eq!(lab.next_deadline(), Some(3_000));
@@ -153,48 +136,25 @@ fn responses_keep_their_order_however_the_bytes_arrive() {
 #[test]
 fn a_bad_frame_closes_only_its_connection() {
     let empty_names = |key, count: i32| {
-        Request::new(key, 1)
-            .i32(count)
-            .raw(&[0; 2].repeat(count.try_into().unwrap()))
-            .frame()
+        Request::new(key, 1).i32(count).raw(&[0; 2].repeat(count.try_into().unwrap())).frame()
     };
     for (bytes, reason) in [
         (vec![0; 4], "request header: malformed"),
         (vec![0xff; 4], "4,294,967,295 bytes exceeds"),
         (vec![0x16, 3, 1, 2, 0], "and not TLS"),
         (Request::new(999, 0).frame(), "unknown API key 999"),
+        (Request::new(17, 1).frame(), "SaslHandshake v1: the lab does not serve"),
+        (Request::new(12, -1).frame(), "Heartbeat v-1: the lab does not serve"),
+        (Request::new(12, 0).text("g").frame(), "client \"test\": Heartbeat v0: malformed"),
+        (Request::new(3, 1).i32(i32::MAX).frame(), "Metadata v1: malformed"),
         (
-            Request::new(17, 1).frame(),
-            "SaslHandshake v1: the lab does not serve",
-        ),
-        (
-            Request::new(12, -1).frame(),
-            "Heartbeat v-1: the lab does not serve",
-        ),
-        (
-            Request::new(12, 0).text("g").frame(),
-            "client \"test\": Heartbeat v0: malformed",
-        ),
-        (
-            Request::new(3, 1).i32(i32::MAX).frame(),
-            "Metadata v1: malformed",
-        ),
-        (
-            Request::new(3, 9)
-                .raw(&[0, 0xff, 0xff, 0xff, 0xff, 0x0f])
-                .frame(),
+            Request::new(3, 9).raw(&[0, 0xff, 0xff, 0xff, 0xff, 0x0f]).frame(),
             "Metadata v9: malformed",
         ),
         (empty_names(3, 300_000), "more than 200,000 fields"),
         (empty_names(15, 100), "repeats groups"),
         (
-            Request::new(9, 1)
-                .text("g")
-                .i32(1)
-                .text("events")
-                .i32(100)
-                .raw(&[0; 400])
-                .frame(),
+            Request::new(9, 1).text("g").i32(1).text("events").i32(100).raw(&[0; 400]).frame(),
             "repeats groups or partitions",
         ),
         (empty_names(15, 600_000), "at most 1,048,576 bytes"),
@@ -235,11 +195,7 @@ fn connections_and_unprocessed_bytes_are_limited() {
 fn group_state_is_limited_until_members_expire() {
     let mut lab = start("kafka");
     let request = Request::new(11, 2).text("g").i32(6_000).i32(6_000).text("");
-    let large = request
-        .text("consumer")
-        .i32(1)
-        .text("range")
-        .bytes(&vec![0; 1_000_000]);
+    let large = request.text("consumer").i32(1).text("range").bytes(&vec![0; 1_000_000]);
     lab.receive(2, &large.frame());
     // Every member counts as much as the group's largest.
     for id in 3..73 {
@@ -279,14 +235,10 @@ fn stopping_a_broker_closes_its_connections() {
     for flavor in FLAVORS {
         for command in ["kill", "shutdown", "restart", "remove"] {
             let mut lab = start(flavor);
-            lab.apply(r#"{"cluster": "add", "broker": "other-7"}"#)
-                .unwrap();
+            lab.apply(r#"{"cluster": "add", "broker": "other-7"}"#).unwrap();
             lab.connect(3, "other-7");
             lab.receive(1, &join().frame());
-            lab.apply(&format!(
-                r#"{{"cluster": "{command}", "broker": "{flavor}-0"}}"#
-            ))
-            .unwrap();
+            lab.apply(&format!(r#"{{"cluster": "{command}", "broker": "{flavor}-0"}}"#)).unwrap();
             assert_eq!(
                 lab.drain_output(),
                 [Output::Close(1), Output::Close(2)],
@@ -303,11 +255,7 @@ fn deleted_topics_count_towards_a_limit() {
     let mut create_and_delete = |name: &str| {
         let topic = Request::new(19, 2).i32(1).text(name).i32(1).i16(1);
         let mut body = topic.i32(0).i32(0).i32(1_000).raw(&[0]).call(&mut lab);
-        Request::new(20, 1)
-            .i32(1)
-            .text(name)
-            .i32(1_000)
-            .call(&mut lab);
+        Request::new(20, 1).i32(1).text(name).i32(1_000).call(&mut lab);
         body.split_off(10 + name.len()).get_i16()
     };
     // The topic `events` is the first.

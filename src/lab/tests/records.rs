@@ -37,29 +37,19 @@ pub fn batch_in(transactional: bool, epoch: i16, sequence: i32, value_bytes: usi
         value: Some(vec![0; value_bytes].into()),
         headers: Default::default(),
     });
-    let options = RecordEncodeOptions {
-        version: 2,
-        compression: Compression::None,
-    };
+    let options = RecordEncodeOptions { version: 2, compression: Compression::None };
     let mut bytes = Vec::new();
     RecordBatchEncoder::encode(&mut bytes, &records, &options).unwrap();
     bytes
 }
 
 fn produce_request(acks: i16, batch: &[u8]) -> Request {
-    Request::new(0, 3)
-        .i16(-1)
-        .i16(acks)
-        .i32(30_000)
-        .partition()
-        .bytes(batch)
+    Request::new(0, 3).i16(-1).i16(acks).i32(30_000).partition().bytes(batch)
 }
 
 /// Returns the error code and the base offset.
 pub fn produce(lab: &mut Lab, batch: &[u8]) -> (i16, i64) {
-    let mut body = produce_request(-1, batch)
-        .call(lab)
-        .split_off(PARTITION_BYTES);
+    let mut body = produce_request(-1, batch).call(lab).split_off(PARTITION_BYTES);
     (body.get_i16(), body.get_i64())
 }
 
@@ -93,10 +83,7 @@ fn an_idempotent_producer_writes_each_batch_once_and_in_order() {
     );
     assert_eq!(fetched(fetch(3).call(&mut lab)), (0, vec![2, 3, 4, 5]));
     let times = [EARLIEST, LATEST, 1, 2_000, -3, 3_001];
-    assert_eq!(
-        times.map(|time| offset_at(&mut lab, time)),
-        [0, 6, 1, 2, 3, -1]
-    );
+    assert_eq!(times.map(|time| offset_at(&mut lab, time)), [0, 6, 1, 2, 3, -1]);
 }
 
 #[test]
@@ -107,10 +94,7 @@ fn a_batch_without_a_maximum_timestamp_is_found_by_time() {
     let checksum = crc32c::crc32c(&unset[21..]);
     unset[17..21].copy_from_slice(&checksum.to_be_bytes());
     assert_eq!(produce(&mut lab, &unset), (0, 0));
-    assert_eq!(
-        [1_000, 1_001].map(|time| offset_at(&mut lab, time)),
-        [1, -1]
-    );
+    assert_eq!([1_000, 1_001].map(|time| offset_at(&mut lab, time)), [1, -1]);
 }
 
 #[test]
@@ -118,16 +102,8 @@ fn invalid_batches_are_not_stored() {
     let mut lab = start("kaas");
     let mut corrupt = batch(0, 0, 1);
     corrupt[62] ^= 1;
-    let batches = [
-        corrupt,
-        Vec::new(),
-        batch(0, 0, 1).repeat(2),
-        batch(0, 0, 600_000),
-    ];
-    assert_eq!(
-        batches.map(|batch| produce(&mut lab, &batch).0),
-        [2, 87, 87, 10]
-    );
+    let batches = [corrupt, Vec::new(), batch(0, 0, 1).repeat(2), batch(0, 0, 600_000)];
+    assert_eq!(batches.map(|batch| produce(&mut lab, &batch).0), [2, 87, 87, 10]);
     assert_eq!(offset_at(&mut lab, LATEST), 0);
 }
 
@@ -148,10 +124,7 @@ fn a_fetch_waits_for_records_or_its_deadline() {
 fn the_oldest_records_are_dropped_at_the_limit() {
     let mut lab = start("kafka");
     for sequence in (0..140).step_by(2) {
-        assert_eq!(
-            produce(&mut lab, &batch(0, sequence, 500_000)),
-            (0, sequence.into())
-        );
+        assert_eq!(produce(&mut lab, &batch(0, sequence, 500_000)), (0, sequence.into()));
     }
     assert_eq!(offset_at(&mut lab, EARLIEST), 6);
     assert_eq!(fetched(fetch(5).call(&mut lab)), (1, vec![]));
@@ -170,14 +143,8 @@ fn logs_continue_after_the_committed_offsets_of_a_volume_until_the_topic_is_dele
     lab.advance_to(500);
     let [(_, mut body)] = responses(&mut lab).try_into().unwrap();
     body.advance(RECORDS_AT);
-    let [empty] = RecordBatchDecoder::decode_batch_info(&mut body)
-        .unwrap()
-        .try_into()
-        .unwrap();
-    assert_eq!(
-        (empty.min_offset, empty.record_count, body.len()),
-        (41, 0, 0)
-    );
+    let [empty] = RecordBatchDecoder::decode_batch_info(&mut body).unwrap().try_into().unwrap();
+    assert_eq!((empty.min_offset, empty.record_count, body.len()), (41, 0, 0));
     assert_eq!(produce(&mut lab, &batch(0, 0, 1)), (0, 42));
     assert_eq!(fetched(fetch(0).call(&mut lab)), (0, vec![42, 43]));
     assert!(!(lab.initial_state() + &lab.scenario("s").unwrap().text).contains("hunter2"));

@@ -37,10 +37,7 @@ pub fn follow(follower: &mut Follower, lab: &Lab) -> Session {
         while !follower.advance(1_000).unwrap() {}
         if follower.remaining() == 0 {
             let session = follower.session();
-            assert_eq!(
-                session.primary().simulation().snapshot(),
-                lab.simulation().snapshot()
-            );
+            assert_eq!(session.primary().simulation().snapshot(), lab.simulation().snapshot());
             return session;
         }
     }
@@ -55,10 +52,8 @@ fn a_saved_scenario_checks_the_responses_and_starts_another_lab() {
         assert!(
             failures(&text.replace("\"NONE\"", "\"NOT_COORDINATOR\"")).contains("NOT_COORDINATOR")
         );
-        let mut second = start_from(
-            Source::Scenario(Box::new(scenario::parse(&text).unwrap())),
-            json!({}),
-        );
+        let mut second =
+            start_from(Source::Scenario(Box::new(scenario::parse(&text).unwrap())), json!({}));
         assert_eq!(heartbeat.call(&mut second).get_i16(), 0);
         assert_replays(&second);
     }
@@ -68,18 +63,13 @@ fn a_saved_scenario_checks_the_responses_and_starts_another_lab() {
 fn a_long_run_saves_its_beginning_and_the_page_keeps_its_end() {
     let mut lab = start("kafka");
     let heartbeat = stable_member(&mut lab);
-    lab.apply(r#"{"cluster": "add", "broker": "kafka-1"}"#)
-        .unwrap();
+    lab.apply(r#"{"cluster": "add", "broker": "kafka-1"}"#).unwrap();
     for round in 2..50_100 {
         lab.advance_to(round * 3_000);
         assert_eq!(heartbeat.call(&mut lab).get_i16(), 0);
     }
     let saved = assert_replays(&lab);
-    assert!(
-        !saved.complete && saved.ends_at == 49_997 * 3_000,
-        "{}",
-        saved.ends_at
-    );
+    assert!(!saved.complete && saved.ends_at == 49_997 * 3_000, "{}", saved.ends_at);
     let mut session = follow(&mut follower(&lab), &lab);
     assert!(session.primary().playback().len() < 4_000);
     assert_eq!(session.outcome(Flavor::Kafka), None);
@@ -91,9 +81,8 @@ fn a_long_run_saves_its_beginning_and_the_page_keeps_its_end() {
 fn past_the_history_limit_only_the_newest_inputs_are_kept() {
     let mut lab = start("kafka");
     // Incompressible, so that each request takes 1 MB of the 2 MiB.
-    let noise: Vec<_> = (0..31_250_u32)
-        .flat_map(|index| Sha256::digest(index.to_be_bytes()))
-        .collect();
+    let noise: Vec<_> =
+        (0..31_250_u32).flat_map(|index| Sha256::digest(index.to_be_bytes())).collect();
     for generation in 0..17 {
         assert!(generation != 1 || lab.updates(0).is_some());
         let sync = Request::new(14, 0).text("g").i32(generation).text("m");
@@ -123,15 +112,9 @@ fn only_a_recording_has_the_larger_limits_and_any_file_name() {
         }
         let mut text = file.to_string();
         text += &" ".repeat(usize::saturating_sub(bytes, text.len()));
-        let options = ParseOptions {
-            file_stem: Some(stem),
-            ..ParseOptions::default()
-        };
+        let options = ParseOptions { file_stem: Some(stem), ..ParseOptions::default() };
         let error = scenario::parse_with(&text, options).err();
-        assert_eq!(
-            error.map(|error| error.problems[0].message.key.id),
-            expected
-        );
+        assert_eq!(error.map(|error| error.problems[0].message.key.id), expected);
     }
 }
 
@@ -193,11 +176,7 @@ fn the_sequence_diagram_counts_successful_heartbeats_and_shows_failed_ones() {
     for _ in 0..3 {
         heartbeat.call(&mut lab);
     }
-    Request::new(12, 0)
-        .text("g")
-        .i32(1)
-        .text("unknown")
-        .call(&mut lab);
+    Request::new(12, 0).text("g").i32(1).text("unknown").call(&mut lab);
     let saved = scenario::parse(&assert_replays(&lab).text).unwrap();
     let copy = Session::open(&saved, None).unwrap().finish().unwrap();
     for session in [follow(&mut follower(&lab), &lab), copy] {
@@ -229,45 +208,30 @@ fn the_page_edits_the_lab_and_reports_the_effect_on_real_members() {
     for (time, expected) in [(10_000, (false, 0, 0)), (11_000, (true, 1, 1))] {
         lab.advance_to(time);
         let outcome = follow(&mut follower, &lab).outcome(Flavor::Kafka).unwrap();
-        assert_eq!(
-            (
-                outcome.finished,
-                outcome.moved,
-                outcome.consumers.carried_on
-            ),
-            expected
-        );
+        assert_eq!((outcome.finished, outcome.moved, outcome.consumers.carried_on), expected);
     }
 }
 
 #[test]
 fn the_page_shows_members_of_the_consumer_protocol() {
     let mut lab = start("kafka");
-    lab.receive(
-        1,
-        include_bytes!("../../../fuzz/corpus/lab/19-ConsumerGroupHeartbeat.frames"),
-    );
+    lab.receive(1, include_bytes!("../../../fuzz/corpus/lab/19-ConsumerGroupHeartbeat.frames"));
     let session = follow(&mut follower(&lab), &lab);
     let members = session.primary().consumers("c").iter();
-    assert_eq!(
-        members.map(|member| &*member.id).collect::<Vec<_>>(),
-        ["m0", "m1"]
-    );
+    assert_eq!(members.map(|member| &*member.id).collect::<Vec<_>>(), ["m0", "m1"]);
 }
 
 #[test]
 fn members_stay_visible_during_an_outage_and_in_a_copy() {
     let mut lab = start("kafka");
     let heartbeat = stable_member(&mut lab);
-    lab.apply(r#"{"cluster": "add", "broker": "kafka-1"}"#)
-        .unwrap();
+    lab.apply(r#"{"cluster": "add", "broker": "kafka-1"}"#).unwrap();
     heartbeat.call(&mut lab);
     let saved = scenario::parse(&assert_replays(&lab).text).unwrap();
     let copy = Session::open(&saved, None).unwrap().finish().unwrap();
     assert_eq!(copy.outcome(Flavor::Kafka).unwrap().brokers_before, 1);
     assert!(copy.primary().consumers("g")[0].reading);
-    lab.apply(r#"{"cluster": "kill", "broker": "kafka-0"}"#)
-        .unwrap();
+    lab.apply(r#"{"cluster": "kill", "broker": "kafka-0"}"#).unwrap();
     let live = follow(&mut follower(&lab), &lab);
     assert!(live.primary().consumers("g")[0].is_rejoining());
 }
@@ -276,20 +240,10 @@ fn members_stay_visible_during_an_outage_and_in_a_copy() {
 fn a_member_that_leaves_is_no_effect_of_the_last_action() {
     let mut lab = start("kafka");
     stable_member(&mut lab);
-    lab.apply(r#"{"cluster": "add", "broker": "kafka-1"}"#)
-        .unwrap();
+    lab.apply(r#"{"cluster": "add", "broker": "kafka-1"}"#).unwrap();
     let mut follower = follower(&lab);
-    let member = follow(&mut follower, &lab).primary().consumers("g")[0]
-        .id
-        .clone();
-    assert_eq!(
-        Request::new(13, 0)
-            .text("g")
-            .text(&member)
-            .call(&mut lab)
-            .get_i16(),
-        0
-    );
+    let member = follow(&mut follower, &lab).primary().consumers("g")[0].id.clone();
+    assert_eq!(Request::new(13, 0).text("g").text(&member).call(&mut lab).get_i16(), 0);
     let outcome = follow(&mut follower, &lab).outcome(Flavor::Kafka);
     assert_eq!(outcome.unwrap().consumers.removed, 0);
 }
@@ -318,10 +272,7 @@ fn scenarios_with_simulated_consumers_continue_in_either_system() {
     for path in paths.iter().step_by(3) {
         for flavor in [Flavor::Kaas, Flavor::Kafka] {
             println!("{} {flavor:?}", path.display());
-            let options = Options {
-                flavor: Some(flavor),
-                ..Options::default()
-            };
+            let options = Options { flavor: Some(flavor), ..Options::default() };
             let mut lab = Lab::new(Source::Scenario(Box::new(parse(path))), &options).unwrap();
             lab.advance_to(10_000);
             follow(&mut follower(&lab), &lab);
@@ -335,34 +286,25 @@ fn a_page_that_starts_from_a_checkpoint_sees_what_the_lab_does() {
     let paths = files("scenarios/clients");
     for (path, flavor) in paths.iter().step_by(2).zip(FLAVORS.iter().cycle()) {
         println!("{} {flavor}", path.display());
-        let mut lab = start_from(
-            Source::Scenario(Box::new(parse(path))),
-            json!({"flavor": flavor}),
-        );
+        let mut lab =
+            start_from(Source::Scenario(Box::new(parse(path))), json!({"flavor": flavor}));
         let broker = lab.brokers()[0].id.clone();
         if !lab.brokers()[0].up {
-            lab.apply(&json!({"cluster": "restart", "broker": broker}).to_string())
-                .unwrap();
+            lab.apply(&json!({"cluster": "restart", "broker": broker}).to_string()).unwrap();
         }
         lab.apply(r#"{"cluster": "heal"}"#).unwrap();
         lab.connect(3, &broker);
         for time in 1..=2 {
             lab.receive(
                 3,
-                &Request::new(12, 0)
-                    .text("none")
-                    .i32(1)
-                    .text("m")
-                    .frame()
-                    .repeat(2_000),
+                &Request::new(12, 0).text("none").i32(1).text("m").frame().repeat(2_000),
             );
             lab.advance_to(time);
         }
         let mut page = follower(&lab);
         assert!(page.received() >= 2_000);
         lab.drain_events();
-        lab.apply(&json!({"cluster": "kill", "broker": broker}).to_string())
-            .unwrap();
+        lab.apply(&json!({"cluster": "kill", "broker": broker}).to_string()).unwrap();
         lab.advance_to(60_000);
         let (session, events) = (follow(&mut page, &lab), lab.drain_events());
         assert!(!events.is_empty() && session.primary().events().ends_with(&events));

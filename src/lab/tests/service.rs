@@ -58,10 +58,7 @@ impl Service {
     /// Joins a group, or rejoins it with other topics. That takes 3 s.
     pub fn join(&mut self, group: &'static str, topics: &[&'static str]) {
         let member = self.consumers.entry(group).or_default().member.clone();
-        let join = Request::of_client(group, 11, 2)
-            .text(group)
-            .i32(300_000)
-            .i32(300_000);
+        let join = Request::of_client(group, 11, 2).text(group).i32(300_000).i32(300_000);
         let join = join.text(&member).text("consumer").i32(1).text("range");
         let at_once = self.ask_coordinator(group, &join.bytes(b""));
         self.now += 3_000;
@@ -86,9 +83,7 @@ impl Service {
             },
         );
         let sync = self.as_member(group, 14, 0).i32(1).text(&member);
-        let mut synced = self
-            .ask_coordinator(group, &sync.bytes(&assignment))
-            .unwrap();
+        let mut synced = self.ask_coordinator(group, &sync.bytes(&assignment)).unwrap();
         assert_eq!(synced.get_i16(), 0);
     }
 
@@ -117,30 +112,23 @@ impl Service {
         topic: &'static str,
     ) -> Option<(Vec<String>, String)> {
         let position = self.consumers[group].positions[topic];
-        let request = Request::of_client(group, 1, 4)
-            .i32(-1)
-            .i32(0)
-            .i32(0)
-            .i32(i32::MAX);
+        let request = Request::of_client(group, 1, 4).i32(-1).i32(0).i32(0).i32(i32::MAX);
         let request = request.raw(&[1]).i32(1).text(topic).i32(1).i32(0);
         let request = request.i64(position).i32(i32::MAX);
         let brokers = self.lab.brokers().to_vec();
-        brokers
-            .iter()
-            .filter(|broker| broker.up)
-            .find_map(|broker| {
-                let mut body = self.send(group, &broker.id, &request)?;
-                body.advance(18 + topic.len());
-                (body.get_i16() == 0).then_some(())?;
-                body.advance(24);
-                let batches = RecordBatchDecoder::decode_all(&mut body).unwrap();
-                let records = Vec::from_iter(batches.into_iter().flat_map(|batch| batch.records));
-                let end = records.last().map_or(position, |last| last.offset + 1);
-                self.consumers.get_mut(group)?.positions.insert(topic, end);
-                let values = records.iter().filter_map(|record| record.value.as_deref());
-                let values = values.map(|value| String::from_utf8_lossy(value).into_owned());
-                Some((values.collect(), broker.id.to_string()))
-            })
+        brokers.iter().filter(|broker| broker.up).find_map(|broker| {
+            let mut body = self.send(group, &broker.id, &request)?;
+            body.advance(18 + topic.len());
+            (body.get_i16() == 0).then_some(())?;
+            body.advance(24);
+            let batches = RecordBatchDecoder::decode_all(&mut body).unwrap();
+            let records = Vec::from_iter(batches.into_iter().flat_map(|batch| batch.records));
+            let end = records.last().map_or(position, |last| last.offset + 1);
+            self.consumers.get_mut(group)?.positions.insert(topic, end);
+            let values = records.iter().filter_map(|record| record.value.as_deref());
+            let values = values.map(|value| String::from_utf8_lossy(value).into_owned());
+            Some((values.collect(), broker.id.to_string()))
+        })
     }
 
     pub fn fetch(&mut self, group: &'static str, topic: &'static str) -> Vec<String> {
@@ -157,10 +145,7 @@ impl Service {
     /// Commits the positions of all topics. Returns whether a response came.
     pub fn commit(&mut self, group: &'static str) -> bool {
         let positions = self.consumers[group].positions.clone();
-        let mut request = self
-            .as_member(group, 8, 2)
-            .i64(-1)
-            .i32(positions.len() as i32);
+        let mut request = self.as_member(group, 8, 2).i64(-1).i32(positions.len() as i32);
         for (topic, position) in positions {
             request = request.text(topic).i32(1).i32(0).i64(position).text("");
         }
@@ -205,13 +190,7 @@ impl Service {
     }
 
     pub fn coordinator(&self, group: &str) -> Option<String> {
-        Some(
-            self.lab
-                .simulation()
-                .cluster()
-                .coordinator(group)?
-                .to_owned(),
-        )
+        Some(self.lab.simulation().cluster().coordinator(group)?.to_owned())
     }
 
     pub fn ask_coordinator(&mut self, group: &str, request: &Request) -> Option<Bytes> {

@@ -25,19 +25,12 @@ impl Fixture {
         let [(_, mut joined)] = responses(&mut lab).try_into().unwrap();
         joined.advance(10);
         let [_protocol, _leader, member] = [(); 3].map(|()| read_text(&mut joined));
-        let assignment = [
-            &[0, 0, 0, 0, 0, 1, 0, 6][..],
-            b"events",
-            &[0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 0],
-        ]
-        .concat();
+        let assignment =
+            [&[0, 0, 0, 0, 0, 1, 0, 6][..], b"events", &[0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 0]]
+                .concat();
         let sync = Request::new(14, 0).text("g").i32(1).text(&member);
         sync.i32(1).text(&member).bytes(&assignment).call(&mut lab);
-        Self {
-            lab,
-            member,
-            now: 3_000,
-        }
+        Self { lab, member, now: 3_000 }
     }
 
     fn heartbeat_for(&mut self, seconds: u64) {
@@ -50,11 +43,7 @@ impl Fixture {
     }
 
     fn commit(&mut self, offset: i64) {
-        let commit = Request::new(8, 2)
-            .text("g")
-            .i32(1)
-            .text(&self.member)
-            .i64(-1);
+        let commit = Request::new(8, 2).text("g").i32(1).text(&self.member).i64(-1);
         commit.partition().i64(offset).text("").call(&mut self.lab);
     }
 
@@ -68,11 +57,7 @@ impl Fixture {
     }
 
     fn codes(&mut self) -> Vec<ProblemCode> {
-        self.group()
-            .problems
-            .iter()
-            .map(|problem| problem.code)
-            .collect()
+        self.group().problems.iter().map(|problem| problem.code).collect()
     }
 }
 
@@ -87,20 +72,14 @@ fn a_wait_is_first_unknown_and_then_a_stall_but_idleness_is_neither() {
         assert_eq!(fixture.group().status, Status::Passed);
         fixture.append(2, 1);
         fixture.heartbeat_for(44);
-        assert_eq!(
-            (fixture.group().status, fixture.group().lag),
-            (Status::Unknown, 2)
-        );
+        assert_eq!((fixture.group().status, fixture.group().lag), (Status::Unknown, 2));
         fixture.heartbeat_for(1);
         assert_eq!(
             (fixture.codes(), fixture.group().longest_wait_ms),
             (vec![ProblemCode::Stalled], 45_000)
         );
         let observed = fixture.lab.observed("g").unwrap();
-        assert_eq!(
-            (observed.rows[0].lag, &*observed.members[0].name),
-            (2, "test")
-        );
+        assert_eq!((observed.rows[0].lag, &*observed.members[0].name), (2, "test"));
     }
 }
 
@@ -131,16 +110,8 @@ fn records_dropped_at_the_storage_limit_are_not_held_against_the_group() {
     fixture.commit(28);
     let report = fixture.lab.report(&Conditions::default());
     let group = &report.groups[0];
-    assert_eq!(
-        (group.fetched, group.skipped, group.dropped),
-        (Some(6), Some(2), 20)
-    );
-    assert!(
-        report
-            .notes
-            .iter()
-            .any(|note| note.key.id == "lab-records-dropped")
-    );
+    assert_eq!((group.fetched, group.skipped, group.dropped), (Some(6), Some(2), 20));
+    assert!(report.notes.iter().any(|note| note.key.id == "lab-records-dropped"));
 }
 
 #[test]
@@ -154,10 +125,7 @@ fn two_connections_that_fetch_in_turns_are_two_owners_and_a_reconnect_is_not() {
         responses(&mut fixture.lab);
         assert_eq!(fixture.group().two_owners.unwrap().len(), expected);
     }
-    assert_eq!(
-        (fixture.group().fetched_again, fixture.group().status),
-        (Some(6), Status::Passed)
-    );
+    assert_eq!((fixture.group().fetched_again, fixture.group().status), (Some(6), Status::Passed));
     let strict = Conditions::parse(&["two-owners".to_owned()]).unwrap();
     assert_eq!(fixture.lab.report(&strict).exit_code, 1);
 }
@@ -165,16 +133,10 @@ fn two_connections_that_fetch_in_turns_are_two_owners_and_a_reconnect_is_not() {
 #[test]
 fn a_recovery_needs_a_commit_of_a_record_that_was_fetched_after_the_fault() {
     let mut fixture = Fixture::new("kafka");
-    fixture
-        .lab
-        .produce(&BTreeMap::from([("events".to_owned(), 60)]), None)
-        .unwrap();
+    fixture.lab.produce(&BTreeMap::from([("events".to_owned(), 60)]), None).unwrap();
     fixture.heartbeat_for(1);
     fetch(0).call(&mut fixture.lab);
-    fixture
-        .lab
-        .begin(&Fault::parse("delay Produce by 1s").unwrap(), None, 0)
-        .unwrap();
+    fixture.lab.begin(&Fault::parse("delay Produce by 1s").unwrap(), None, 0).unwrap();
     fixture.heartbeat_for(2);
     fixture.commit(10);
     fetch(10).call(&mut fixture.lab);
@@ -182,15 +144,8 @@ fn a_recovery_needs_a_commit_of_a_record_that_was_fetched_after_the_fault() {
     fixture.heartbeat_for(1);
     fixture.commit(11);
     assert_eq!(fixture.group().faults[0].recovery_ms, Some(3_000));
-    assert!(
-        fixture
-            .lab
-            .processed_in(None, "a orrery:events:0:3, b orrery:events:0:3")
-    );
-    assert_eq!(
-        (fixture.group().processed_again, fixture.group().lost),
-        (Some(1), Some(10))
-    );
+    assert!(fixture.lab.processed_in(None, "a orrery:events:0:3, b orrery:events:0:3"));
+    assert_eq!((fixture.group().processed_again, fixture.group().lost), (Some(1), Some(10)));
     fixture.lab.finish().unwrap();
     assert!(format!("{:?}", fixture.lab.drain_output()).contains("lab-fault-unused"));
 }
@@ -204,10 +159,7 @@ fn a_fault_needs_a_target() {
         ("kill controller", "lab-fault-target"),
         ("silence leader of events-6", "lab-fault-target"),
     ] {
-        let error = fixture
-            .lab
-            .begin(&Fault::parse(text).unwrap(), None, 0)
-            .unwrap_err();
+        let error = fixture.lab.begin(&Fault::parse(text).unwrap(), None, 0).unwrap_err();
         assert!(format!("{error:?}").contains(code), "{text}: {error:?}");
     }
     for text in [
@@ -230,17 +182,11 @@ fn a_group_that_only_fetches_may_hang() {
     fixture.append(2, 1);
     fetch(0).call(&mut fixture.lab);
     fixture.lab.receive(2, &fetch(4).frame());
-    assert_eq!(
-        fixture.group().unknown[0].key.id,
-        "lab-unknown-only-fetches"
-    );
+    assert_eq!(fixture.group().unknown[0].key.id, "lab-unknown-only-fetches");
     fixture.lab.disconnect(2);
     fixture.lab.processed(Some("g"), "events", 0, 0);
     fixture.heartbeat_for(45);
-    assert_eq!(
-        (fixture.codes(), fixture.group().lag),
-        (vec![ProblemCode::Stalled], 3)
-    );
+    assert_eq!((fixture.codes(), fixture.group().lag), (vec![ProblemCode::Stalled], 3));
 }
 
 #[test]
@@ -261,10 +207,7 @@ fn a_reset_after_dropped_records_skips_nothing() {
 fn a_rolled_instance_has_not_recovered_while_it_still_runs() {
     let mut fixture = Fixture::new("kafka");
     fixture.append(0, 1);
-    fixture
-        .lab
-        .begin(&Fault::parse("roll instances").unwrap(), None, 1)
-        .unwrap();
+    fixture.lab.begin(&Fault::parse("roll instances").unwrap(), None, 1).unwrap();
     fixture.heartbeat_for(1);
     fetch(0).call(&mut fixture.lab);
     fixture.commit(2);
@@ -274,10 +217,7 @@ fn a_rolled_instance_has_not_recovered_while_it_still_runs() {
     fixture.heartbeat_for(1);
     assert_eq!(fixture.group().status, Status::Passed);
     fixture.lab.omit("crash instance");
-    assert_eq!(
-        fixture.lab.report(&Conditions::default()).status,
-        Status::Unknown
-    );
+    assert_eq!(fixture.lab.report(&Conditions::default()).status, Status::Unknown);
 }
 
 #[test]
@@ -290,10 +230,8 @@ fn a_member_that_hangs_up_consumes_nothing_while_its_session_lasts() {
             follower.receive(&lab.updates(0).unwrap()).unwrap();
             assert!(follower.advance(u64::MAX).unwrap());
             let observed = lab.observed("g").unwrap();
-            let is_consumed = matches!(
-                observed.rows[0].spans.last(),
-                Some((_, Consumption::Consumed(_)))
-            );
+            let is_consumed =
+                matches!(observed.rows[0].spans.last(), Some((_, Consumption::Consumed(_))));
             [
                 follower.session().primary().consumers("g")[0].reading,
                 observed.members[0].stopped_at.is_none(),

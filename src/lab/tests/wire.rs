@@ -30,11 +30,7 @@ impl Request {
     }
 
     pub fn of_client(client: &str, key: i16, version: i16) -> Self {
-        Self(Vec::new())
-            .i16(key)
-            .i16(version)
-            .i32(key.into())
-            .text(client)
+        Self(Vec::new()).i16(key).i16(version).i32(key.into()).text(client)
     }
 
     pub fn raw(mut self, bytes: &[u8]) -> Self {
@@ -55,8 +51,7 @@ impl Request {
     }
 
     pub fn text(self, text: &str) -> Self {
-        self.i16(text.len().try_into().unwrap())
-            .raw(text.as_bytes())
+        self.i16(text.len().try_into().unwrap()).raw(text.as_bytes())
     }
 
     pub fn bytes(self, bytes: &[u8]) -> Self {
@@ -104,12 +99,7 @@ pub fn read_text(body: &mut Bytes) -> String {
 
 pub fn join() -> Request {
     let request = Request::new(11, 2).text("g").i32(45_000).i32(60_000);
-    request
-        .text("")
-        .text("consumer")
-        .i32(1)
-        .text("range")
-        .bytes(b"")
+    request.text("").text("consumer").i32(1).text("range").bytes(b"")
 }
 
 /// Makes group `g` stable with one member at 3 s, and returns that member's heartbeat.
@@ -117,10 +107,7 @@ pub fn stable_member(lab: &mut Lab) -> Request {
     lab.receive(1, &join().frame());
     lab.advance_to(3_000);
     let [(_, mut joined)] = responses(lab).try_into().unwrap();
-    assert_eq!(
-        (joined.get_i32(), joined.get_i16(), joined.get_i32()),
-        (0, 0, 1)
-    );
+    assert_eq!((joined.get_i32(), joined.get_i16(), joined.get_i32()), (0, 0, 1));
     let [_protocol, _leader, member] = [(); 3].map(|()| read_text(&mut joined));
     let as_member = |key| Request::new(key, 0).text("g").i32(1).text(&member);
     let sync = as_member(14).i32(1).text(&member).bytes(b"all");

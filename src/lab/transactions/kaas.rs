@@ -64,9 +64,7 @@ impl Markers {
                 false => fence.previous,
             }
         });
-        (least <= Some(epoch))
-            .then_some(())
-            .ok_or(ResponseError::InvalidProducerEpoch)
+        (least <= Some(epoch)).then_some(()).ok_or(ResponseError::InvalidProducerEpoch)
     }
 
     pub(crate) fn observe(
@@ -80,15 +78,7 @@ impl Markers {
             (EventKind::FileWritten { path }, _) if path.starts_with("txn_state/") => {
                 self.slot = path.clone()
             }
-            (
-                EventKind::TransactionChanged {
-                    transaction,
-                    from,
-                    to,
-                    epoch,
-                },
-                Some(broker),
-            ) => {
+            (EventKind::TransactionChanged { transaction, from, to, epoch }, Some(broker)) => {
                 let Some(id) = self.read(transaction, cluster) else {
                     return;
                 };
@@ -109,12 +99,9 @@ impl Markers {
                         if leader == *broker {
                             marker.write(broker, topology, records, event.at);
                         } else {
-                            self.has_merged |= self
-                                .queued
-                                .insert((leader, marker.producer), marker)
-                                .is_some();
-                            self.due
-                                .get_or_insert((event.at + 1).next_multiple_of(POLL_MS));
+                            self.has_merged |=
+                                self.queued.insert((leader, marker.producer), marker).is_some();
+                            self.due.get_or_insert((event.at + 1).next_multiple_of(POLL_MS));
                         }
                     }
                 }
@@ -129,10 +116,7 @@ impl Markers {
             return;
         }
         self.queued.retain(|(id, _), marker| {
-            let is_up = topology
-                .brokers
-                .iter()
-                .any(|broker| broker.up && broker.id == *id);
+            let is_up = topology.brokers.iter().any(|broker| broker.up && broker.id == *id);
             if is_up {
                 marker.write(id, topology, records, now);
             }
@@ -143,10 +127,8 @@ impl Markers {
 
     /// Reads a transaction from the slot file, and returns its producer id.
     fn read(&mut self, transaction: &Arc<str>, cluster: &Cluster) -> Option<i64> {
-        let entry = Slot::parse(&cluster.file_text(&self.slot)?)
-            .ok()?
-            .entries
-            .remove(&**transaction)?;
+        let entry =
+            Slot::parse(&cluster.file_text(&self.slot)?).ok()?.entries.remove(&**transaction)?;
         let (id, partitions) = self.transactions.entry(transaction.clone()).or_default();
         *id = entry.producer_id;
         if entry.state == TransactionState::Ongoing {
@@ -171,16 +153,8 @@ impl Markers {
         let partitions = self.transactions.get_mut(transaction).into_iter();
         for key in partitions.flat_map(|(_, partitions)| std::mem::take(partitions)) {
             if let Some(leader) = topology.leader(&key) {
-                let empty = Marker {
-                    producer,
-                    commit,
-                    partitions: Vec::new(),
-                };
-                markers
-                    .entry(leader.id.clone())
-                    .or_insert(empty)
-                    .partitions
-                    .push(key);
+                let empty = Marker { producer, commit, partitions: Vec::new() };
+                markers.entry(leader.id.clone()).or_insert(empty).partitions.push(key);
             }
         }
         markers

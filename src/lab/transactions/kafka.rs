@@ -57,10 +57,7 @@ impl Coordinator {
         producer: Producer,
         key: &PartitionKey,
     ) -> Result<(), ResponseError> {
-        let transaction = self
-            .all
-            .get(id)
-            .ok_or(ResponseError::InvalidProducerIdMapping)?;
+        let transaction = self.all.get(id).ok_or(ResponseError::InvalidProducerIdMapping)?;
         match transaction.check(producer) {
             Err(ResponseError::ProducerFenced) => Err(ResponseError::InvalidProducerEpoch),
             Ok(()) if !transaction.includes(key) => Err(ResponseError::TransactionAbortable),
@@ -69,10 +66,7 @@ impl Coordinator {
     }
 
     fn of(&mut self, id: &str, producer: Producer) -> Result<&mut Transaction, ResponseError> {
-        let transaction = self
-            .all
-            .get_mut(id)
-            .ok_or(ResponseError::InvalidProducerIdMapping)?;
+        let transaction = self.all.get_mut(id).ok_or(ResponseError::InvalidProducerIdMapping)?;
         transaction.check(producer)?;
         Ok(transaction)
     }
@@ -117,10 +111,7 @@ impl Backend {
     /// The partition that holds a group's offsets.
     pub(crate) fn offsets_partition(&self, group: &str) -> PartitionKey {
         let partition = self.simulation().cluster().marker_partition(group);
-        (
-            OFFSETS_TOPIC.into(),
-            partition.map_or(0, |(index, _)| index),
-        )
+        (OFFSETS_TOPIC.into(), partition.map_or(0, |(index, _)| index))
     }
 
     /// `current` is the id and epoch of a producer that asks for a bump.
@@ -236,12 +227,8 @@ impl Backend {
 
     /// Completes a prepared transaction, unless an offsets partition cannot take its marker yet.
     fn write_markers(&mut self, id: &str) {
-        let Some(Transaction {
-            producer,
-            state: State::Preparing { commit },
-            partitions,
-            ..
-        }) = self.transactions.all.get_mut(id)
+        let Some(Transaction { producer, state: State::Preparing { commit }, partitions, .. }) =
+            self.transactions.all.get_mut(id)
         else {
             return;
         };
@@ -281,10 +268,6 @@ impl Backend {
         };
         let topics = json!([{"name": OFFSETS_TOPIC, "partitionIndexes": [key.1]}]);
         let marker = json!({"producerId": id, "producerEpoch": epoch, "transactionResult": commit, "topics": topics});
-        self.call(
-            &leader.id.clone(),
-            "WriteTxnMarkers",
-            json!({"markers": [marker]}).into(),
-        )
+        self.call(&leader.id.clone(), "WriteTxnMarkers", json!({"markers": [marker]}).into())
     }
 }

@@ -30,14 +30,9 @@ impl Backend {
     ) -> Result<(), ResponseError> {
         let producer = (batch.producer_id, batch.producer_epoch);
         if self.flavor == Flavor::Kaas {
-            return self
-                .markers
-                .check_epoch(broker, producer, self.simulation().now());
+            return self.markers.check_epoch(broker, producer, self.simulation().now());
         }
-        let is_open = self
-            .records
-            .log(key)
-            .has_open_transaction(batch.producer_id);
+        let is_open = self.records.log(key).has_open_transaction(batch.producer_id);
         match (batch.transactional, id) {
             (false, _) if is_open => Err(ResponseError::InvalidTxnState),
             (false, _) => Ok(()),

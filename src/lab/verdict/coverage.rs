@@ -55,11 +55,7 @@ impl Observer {
             .chain(doubts)
             .chain(naming(keys::LAB_UNKNOWN_UNREAD, self.unread(lab)))
             .chain(self.untested.clone());
-        let judged = || {
-            groups
-                .iter()
-                .filter_map(|own| self.groups.get(&own.group_id))
-        };
+        let judged = || groups.iter().filter_map(|own| self.groups.get(&own.group_id));
         let notes = [
             (
                 consuming().any(|group| group.lost.is_none())
@@ -71,10 +67,7 @@ impl Observer {
                 self.has_crashes && groups.iter().any(|group| group.lost == Some(0)),
                 keys::LAB_NOTE_CHANCE,
             ),
-            (
-                groups.iter().any(|group| group.fetched.is_none()),
-                keys::LAB_NOTE_SHARED_CLIENT,
-            ),
+            (groups.iter().any(|group| group.fetched.is_none()), keys::LAB_NOTE_SHARED_CLIENT),
             (
                 judged().any(|group| !group.commits && !group.partitions.is_empty()),
                 keys::LAB_NOTE_NO_COMMITS,
@@ -84,17 +77,12 @@ impl Observer {
                 keys::LAB_NOTE_NO_CRASH,
             ),
             (
-                groups
-                    .iter()
-                    .any(|group| group.lost > Some(0) && group.processed_again.is_none()),
+                groups.iter().any(|group| group.lost > Some(0) && group.processed_again.is_none()),
                 keys::LAB_NOTE_SHARED_REPORTS,
             ),
             (self.has_dropped_records, keys::LAB_RECORDS_DROPPED),
             (self.has_moved_transaction, keys::LAB_KAAS_MOVED_TRANSACTION),
-            (
-                self.has_lost_transactional_offsets,
-                keys::LAB_KAAS_TRANSACTIONAL_OFFSETS,
-            ),
+            (self.has_lost_transactional_offsets, keys::LAB_KAAS_TRANSACTIONAL_OFFSETS),
         ];
         let unchecked = judged().flat_map(|group| {
             let topics = group.unreported_topics().into_iter();
@@ -103,11 +91,7 @@ impl Observer {
         let assumed = applying(notes)
             .chain(naming(keys::LAB_NOTE_UNREPORTED, unchecked))
             .chain(naming(keys::LAB_NOTE_MISSING_TOPICS, missing_topics));
-        Coverage {
-            missing: missing.collect(),
-            assumed: assumed.collect(),
-            read,
-        }
+        Coverage { missing: missing.collect(), assumed: assumed.collect(), read }
     }
 
     /// What the lab has written to and no group has been assigned: whole topics, or else partitions.
@@ -181,14 +165,8 @@ impl Group {
                 self.shares_client_id && checks(&[Skipped, Lost, Repeated, TwoOwners]),
                 keys::LAB_UNKNOWN_COUNTS,
             ),
-            (
-                has_fetched && !has_reported && conditions.names(Lost),
-                keys::LAB_UNKNOWN_PROCESSING,
-            ),
-            (
-                self.shares_reports && checks(&[Lost, Repeated]),
-                keys::LAB_UNKNOWN_SHARED_REPORTS,
-            ),
+            (has_fetched && !has_reported && conditions.names(Lost), keys::LAB_UNKNOWN_PROCESSING),
+            (self.shares_reports && checks(&[Lost, Repeated]), keys::LAB_UNKNOWN_SHARED_REPORTS),
         ];
         let unreported = self.unreported_topics().into_iter();
         let unreported =
@@ -244,8 +222,5 @@ fn naming(key: Key, names: impl IntoIterator<Item = impl AsRef<str>>) -> Option<
 
 pub(crate) fn listed(names: impl IntoIterator<Item = impl AsRef<str>>) -> String {
     let names = names.into_iter();
-    first_few(
-        names.map(|name| quoted(&shortened(name.as_ref()))),
-        NAMES_MAX,
-    )
+    first_few(names.map(|name| quoted(&shortened(name.as_ref()))), NAMES_MAX)
 }

@@ -80,13 +80,8 @@ impl Group {
     /// When a member's process ended: it has closed its connection to the coordinator, and those
     /// that fetched its partitions. The coordinator learns that only when its session expires.
     pub(super) fn stopped_at(&self, member: &Member) -> Option<Millis> {
-        let mut owned = member
-            .partitions
-            .iter()
-            .filter_map(|key| self.partitions.get(key));
-        member
-            .hung_up_at
-            .filter(|_| owned.all(|progress| !progress.has_reader))
+        let mut owned = member.partitions.iter().filter_map(|key| self.partitions.get(key));
+        member.hung_up_at.filter(|_| owned.all(|progress| !progress.has_reader))
     }
 
     /// Replaces the partitions of a member.
@@ -103,10 +98,7 @@ impl Group {
             }
         }
         let mut committed = None;
-        for key in keys
-            .iter()
-            .filter(|key| lab.topology.partition(key).is_some())
-        {
+        for key in keys.iter().filter(|key| lab.topology.partition(key).is_some()) {
             let progress = self.partitions.entry(key.clone()).or_insert_with(|| {
                 let offset = committed
                     .get_or_insert_with(|| committed_offsets(&self.id, lab))
@@ -137,11 +129,7 @@ impl Group {
     /// Nothing is known to be lost in a topic without reports. The verdict names such a topic.
     fn counts_of(&self, key: &PartitionKey, progress: &Progress, lab: &LabState<'_>) -> Counts {
         let counts = progress.counts(lab.records.log(key));
-        let lost = if self.reported_topics.contains(&key.0) {
-            counts.lost
-        } else {
-            0
-        };
+        let lost = if self.reported_topics.contains(&key.0) { counts.lost } else { 0 };
         Counts { lost, ..counts }
     }
 
@@ -155,10 +143,7 @@ impl Group {
 
     /// A stable group that owns no partition of a topic, but others, no longer subscribes to it.
     fn release_topics(&mut self) {
-        let owned = self
-            .partitions
-            .iter()
-            .filter(|(_, progress)| self.owner(progress).is_some());
+        let owned = self.partitions.iter().filter(|(_, progress)| self.owner(progress).is_some());
         let topics: BTreeSet<_> = owned.map(|(key, _)| key.0.clone()).collect();
         for (key, progress) in &mut self.partitions {
             progress.is_released = !topics.is_empty() && !topics.contains(&key.0);
@@ -166,10 +151,7 @@ impl Group {
     }
 
     pub(super) fn lag(&self, lab: &LabState<'_>) -> u64 {
-        let subscribed = self
-            .partitions
-            .iter()
-            .filter(|(_, progress)| !progress.is_released);
+        let subscribed = self.partitions.iter().filter(|(_, progress)| !progress.is_released);
         subscribed
             .map(|(key, progress)| progress.lag(lab.records.log(key), self.commits))
             .fold(0, u64::saturating_add)
@@ -189,10 +171,7 @@ impl Group {
         let since = partitions
             .filter_map(|(key, progress)| progress.behind_since(lab.records.log(key), true))
             .min()?;
-        Some(
-            lab.now()
-                .saturating_sub(since.max(self.deadlines_suspended_until)),
-        )
+        Some(lab.now().saturating_sub(since.max(self.deadlines_suspended_until)))
     }
 
     pub(super) fn has_client(&self, client: &str) -> bool {
@@ -218,16 +197,11 @@ impl Group {
 
     fn has_coordinator(&self, lab: &LabState<'_>) -> bool {
         let coordinator = lab.simulation.cluster().coordinator(&self.id);
-        lab.topology
-            .brokers
-            .iter()
-            .any(|broker| broker.up && Some(&*broker.id) == coordinator)
+        lab.topology.brokers.iter().any(|broker| broker.up && Some(&*broker.id) == coordinator)
     }
 
     pub(super) fn is_recovering(&self) -> bool {
-        self.recoveries
-            .iter()
-            .any(|recovery| recovery.took_ms.is_none())
+        self.recoveries.iter().any(|recovery| recovery.took_ms.is_none())
     }
 
     pub(super) fn add_fault(&mut self, fault: &Arc<str>, members: usize, now: Millis) {
@@ -258,11 +232,9 @@ impl Group {
         lab: &LabState<'_>,
     ) -> Option<Millis> {
         let since = progress.waiting_since(lab.records.log(key), self.commits)?;
-        self.owner(progress)?.seen_at.checked_sub(
-            since
-                .max(progress.assigned_at)
-                .max(self.deadlines_suspended_until),
-        )
+        self.owner(progress)?
+            .seen_at
+            .checked_sub(since.max(progress.assigned_at).max(self.deadlines_suspended_until))
     }
 
     /// Brings the waits and the recoveries up to date.
@@ -277,10 +249,7 @@ impl Group {
         }
         self.check_waits(lab, limits, is_stable);
         let mut recoveries = std::mem::take(&mut self.recoveries);
-        for recovery in recoveries
-            .iter_mut()
-            .filter(|recovery| recovery.took_ms.is_none())
-        {
+        for recovery in recoveries.iter_mut().filter(|recovery| recovery.took_ms.is_none()) {
             if is_stable && self.has_recovered(recovery, lab) {
                 (recovery.took_ms, recovery.marks) = (Some(now - recovery.at), BTreeMap::new());
             } else {
@@ -303,9 +272,7 @@ impl Group {
             {
                 &mut self.stall
             } else if !is_recovering
-                && lab
-                    .now()
-                    .saturating_sub(since.max(self.deadlines_suspended_until))
+                && lab.now().saturating_sub(since.max(self.deadlines_suspended_until))
                     >= limits.recovery_ms
             {
                 &mut self.longest_unconsumed
@@ -314,11 +281,7 @@ impl Group {
             };
             if worst.as_ref().is_none_or(|worst| worst.ms < ms) {
                 let (partition, member) = (key.clone(), progress.owner.clone().unwrap_or_default());
-                *worst = Some(Wait {
-                    partition,
-                    member,
-                    ms,
-                });
+                *worst = Some(Wait { partition, member, ms });
             }
         }
     }
@@ -327,33 +290,21 @@ impl Group {
     fn has_recovered(&self, recovery: &Recovery, lab: &LabState<'_>) -> bool {
         let is_consumed = |(key, mark): (&PartitionKey, &i64)| {
             self.partitions.get(key).is_none_or(|progress| {
-                let is_idle = || {
-                    progress
-                        .behind_since(lab.records.log(key), self.commits)
-                        .is_none()
-                };
+                let is_idle =
+                    || progress.behind_since(lab.records.log(key), self.commits).is_none();
                 progress.is_released
                     || progress.fetched_at > Some(recovery.at)
                         && (progress.position(self.commits) > *mark || is_idle())
             })
         };
         self.members.len() >= recovery.members
-            && self
-                .members
-                .values()
-                .all(|member| member.seen_at > recovery.heard_after)
+            && self.members.values().all(|member| member.seen_at > recovery.heard_after)
             && recovery.marks.iter().all(is_consumed)
     }
 }
 
 fn committed_offsets(group: &str, lab: &LabState<'_>) -> BTreeMap<PartitionKey, i64> {
-    let offsets = lab
-        .simulation
-        .cluster()
-        .resident_group(group)
-        .map(|group| group.offsets());
+    let offsets = lab.simulation.cluster().resident_group(group).map(|group| group.offsets());
     let offsets = offsets.into_iter().flatten();
-    offsets
-        .filter_map(|own| Some(((own.topic, own.partition), own.offset?)))
-        .collect()
+    offsets.filter_map(|own| Some(((own.topic, own.partition), own.offset?))).collect()
 }

@@ -39,34 +39,22 @@ enum Condition {
 impl Group {
     pub(super) fn sample(&mut self, lab: &LabState<'_>, limits: Limits) {
         let now = lab.now();
-        if self
-            .history
-            .lag
-            .back()
-            .is_some_and(|(at, _)| now < at + SAMPLE_MS)
-        {
+        if self.history.lag.back().is_some_and(|(at, _)| now < at + SAMPLE_MS) {
             return;
         }
-        let (mut history, start) = (
-            std::mem::take(&mut self.history),
-            now.saturating_sub(KEPT_MS),
-        );
+        let (mut history, start) = (std::mem::take(&mut self.history), now.saturating_sub(KEPT_MS));
         history.lag.push_back((now, self.lag(lab)));
         while history.lag.front().is_some_and(|(at, _)| *at < start) {
             history.lag.pop_front();
         }
-        history
-            .rows
-            .retain(|key, _| self.partitions.contains_key(key));
+        history.rows.retain(|key, _| self.partitions.contains_key(key));
         for (key, progress) in &self.partitions {
             let state = match progress.owner.clone().zip(self.owner(progress)) {
                 _ if progress.is_released => State::Released,
                 None => State::Unowned,
                 Some((_, owner)) if self.stopped_at(owner).is_some() => State::Unowned,
                 Some((id, owner)) => {
-                    let condition = if progress
-                        .contested_at
-                        .is_some_and(|at| now < at + CONTEST_MS)
+                    let condition = if progress.contested_at.is_some_and(|at| now < at + CONTEST_MS)
                     {
                         Condition::Contested
                     } else if self.stalled_ms(key, progress, lab) >= Some(limits.stall_ms) {
@@ -90,11 +78,8 @@ impl Group {
 
     pub(super) fn observed(&self, lab: &LabState<'_>) -> Observed {
         let (mut members, mut indexes) = (Vec::new(), BTreeMap::new());
-        let clients: BTreeMap<_, _> = self
-            .members
-            .values()
-            .map(|member| (&member.client, ()))
-            .collect();
+        let clients: BTreeMap<_, _> =
+            self.members.values().map(|member| (&member.client, ())).collect();
         let are_distinct = clients.len() == self.members.len();
         let mut index_of = |[id, client]: &[Arc<str>; 2]| {
             *indexes.entry(id.clone()).or_insert_with(|| {
@@ -108,10 +93,7 @@ impl Group {
                 members.push(ObservedMember {
                     id: id.clone(),
                     name,
-                    stopped_at: self
-                        .members
-                        .get(id)
-                        .and_then(|member| self.stopped_at(member)),
+                    stopped_at: self.members.get(id).and_then(|member| self.stopped_at(member)),
                 });
                 members.len() - 1
             })
@@ -157,11 +139,7 @@ impl Group {
             lag: self.history.lag.iter().copied().collect(),
             fetched_again: counts.map(|counts| counts.fetched_again),
             skipped: counts.map(|counts| counts.skipped),
-            recovery_ms: self
-                .recoveries
-                .iter()
-                .map(|recovery| recovery.took_ms)
-                .collect(),
+            recovery_ms: self.recoveries.iter().map(|recovery| recovery.took_ms).collect(),
         }
     }
 }

@@ -54,10 +54,7 @@ pub struct Limits {
 /// Kafka Streams commits every 30 s, and a dead member's session lasts 45 s.
 impl Default for Limits {
     fn default() -> Self {
-        Self {
-            stall_ms: 45_000,
-            recovery_ms: 120_000,
-        }
+        Self { stall_ms: 45_000, recovery_ms: 120_000 }
     }
 }
 
@@ -131,17 +128,12 @@ impl Observer {
     /// Notes that a client has closed a connection.
     pub(super) fn hang_up(&mut self, connection: ConnectionId, now: Millis) {
         for group in self.groups.values_mut() {
-            for member in group
-                .members
-                .values_mut()
-                .filter(|member| member.connection == Some(connection))
+            for member in
+                group.members.values_mut().filter(|member| member.connection == Some(connection))
             {
                 member.hung_up_at = Some(now);
             }
-            group
-                .partitions
-                .values_mut()
-                .for_each(|progress| progress.hang_up(connection));
+            group.partitions.values_mut().for_each(|progress| progress.hang_up(connection));
         }
     }
 
@@ -160,17 +152,11 @@ impl Observer {
     }
 
     pub(super) fn observe(&mut self, event: &Event, lab: &LabState<'_>) {
-        if let EventKind::TopicChanged {
-            topic,
-            partitions: 0,
-        } = &event.what
-        {
+        if let EventKind::TopicChanged { topic, partitions: 0 } = &event.what {
             self.written.retain(|key| key.0 != *topic);
             for (key, groups) in self.readers.extract_if(.., |key, _| key.0 == *topic) {
                 for id in groups {
-                    self.groups
-                        .entry(id)
-                        .and_modify(|group| group.forget(&key, lab));
+                    self.groups.entry(id).and_modify(|group| group.forget(&key, lab));
                 }
             }
         }
@@ -179,30 +165,16 @@ impl Observer {
         };
         let key = |own: &PartitionOffset| (own.topic.clone(), own.partition);
         let assignments = match &event.what {
-            EventKind::StateChanged {
-                to: GroupState::Stable,
-                ..
-            }
+            EventKind::StateChanged { to: GroupState::Stable, .. }
             | EventKind::MemberReplaced { .. } => classic_assignments(group, lab),
-            EventKind::MemberReconciled {
-                member,
-                partitions,
-                revoking,
-                ..
-            } => {
-                vec![(
-                    member.clone(),
-                    partitions.iter().chain(revoking).map(key).collect(),
-                )]
+            EventKind::MemberReconciled { member, partitions, revoking, .. } => {
+                vec![(member.clone(), partitions.iter().chain(revoking).map(key).collect())]
             }
             EventKind::MemberRemoved { member } | EventKind::StaticMemberLeft { member } => {
                 group.members.remove(member);
                 return;
             }
-            EventKind::OffsetsStored {
-                offsets,
-                producer: None,
-            } => {
+            EventKind::OffsetsStored { offsets, producer: None } => {
                 for own in offsets {
                     if let Some(progress) = group.partitions.get_mut(&key(own)) {
                         progress.commit(own.offset, event.at);
@@ -218,14 +190,8 @@ impl Observer {
         };
         for (member, keys) in assignments {
             group.assign(&member, keys.clone(), lab);
-            for key in keys
-                .into_iter()
-                .filter(|key| group.partitions.contains_key(key))
-            {
-                self.readers
-                    .entry(key)
-                    .or_default()
-                    .insert(group.id.clone());
+            for key in keys.into_iter().filter(|key| group.partitions.contains_key(key)) {
+                self.readers.entry(key).or_default().insert(group.id.clone());
                 self.due.get_or_insert(event.at + CHECK_MS);
             }
         }
@@ -259,9 +225,7 @@ impl Observer {
             Some((group, group.partitions.get(key)?))
         });
         let owning = candidates.clone().filter(|(group, progress)| {
-            group
-                .owner(progress)
-                .is_some_and(|owner| *owner.client == *client)
+            group.owner(progress).is_some_and(|owner| *owner.client == *client)
         });
         let mut ids = Vec::from_iter(owning.map(|(group, _)| group.id.clone()));
         if ids.is_empty() {
@@ -285,13 +249,8 @@ impl Observer {
     /// Notes that a Fetch response has left.
     pub(super) fn deliver(&mut self, connection: ConnectionId, (key, range): &Delivery, log: &Log) {
         self.for_readers(key, &mut |group| {
-            let progress = group
-                .partitions
-                .get_mut(key)
-                .filter(|own| own.is_read_by(connection));
-            progress
-                .into_iter()
-                .for_each(|progress| progress.deliver(range.clone(), log));
+            let progress = group.partitions.get_mut(key).filter(|own| own.is_read_by(connection));
+            progress.into_iter().for_each(|progress| progress.deliver(range.clone(), log));
         });
     }
 
@@ -349,10 +308,7 @@ impl Observer {
 
     /// Makes the open recoveries wait until each member has been heard after this time.
     pub(super) fn require_members_after(&mut self, time: Millis) {
-        let recoveries = self
-            .groups
-            .values_mut()
-            .flat_map(|group| &mut group.recoveries);
+        let recoveries = self.groups.values_mut().flat_map(|group| &mut group.recoveries);
         for recovery in recoveries.filter(|recovery| recovery.took_ms.is_none()) {
             recovery.heard_after = time;
         }
@@ -360,11 +316,7 @@ impl Observer {
 
     /// With `records`, a group has caught up when it is done with those that exist now.
     pub(super) fn set_goals(&mut self, records: Option<&Records>) {
-        for (key, progress) in self
-            .groups
-            .values_mut()
-            .flat_map(|group| &mut group.partitions)
-        {
+        for (key, progress) in self.groups.values_mut().flat_map(|group| &mut group.partitions) {
             progress.goal = records.map(|records| records.log(key).end);
         }
     }
@@ -393,23 +345,12 @@ impl Observer {
                 group.wait_for(client, lab.now());
             }
         }
-        for group in self
-            .groups
-            .values_mut()
-            .filter(|group| !group.partitions.is_empty())
-        {
+        for group in self.groups.values_mut().filter(|group| !group.partitions.is_empty()) {
             group.check(lab, self.limits);
             group.sample(lab, self.limits);
-            let is_urgent = group
-                .recoveries
-                .iter()
-                .any(|own| own.took_ms.is_none() && !own.is_overdue);
-            let due = lab.now()
-                + if is_urgent {
-                    RECOVERY_CHECK_MS
-                } else {
-                    CHECK_MS
-                };
+            let is_urgent =
+                group.recoveries.iter().any(|own| own.took_ms.is_none() && !own.is_overdue);
+            let due = lab.now() + if is_urgent { RECOVERY_CHECK_MS } else { CHECK_MS };
             self.due = Some(self.due.map_or(due, |other| other.min(due)));
         }
     }
@@ -420,10 +361,7 @@ impl Observer {
 
     /// The groups that have real members.
     pub(super) fn active_groups(&self) -> impl Iterator<Item = &Arc<str>> {
-        self.groups
-            .values()
-            .filter(|group| !group.members.is_empty())
-            .map(|group| &group.id)
+        self.groups.values().filter(|group| !group.members.is_empty()).map(|group| &group.id)
     }
 }
 

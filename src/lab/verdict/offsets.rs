@@ -19,10 +19,7 @@ impl Offsets {
     }
 
     pub(super) fn contains(&self, offset: i64) -> bool {
-        self.0
-            .range(..=offset)
-            .next_back()
-            .is_some_and(|(_, end)| offset < *end)
+        self.0.range(..=offset).next_back().is_some_and(|(_, end)| offset < *end)
     }
 
     /// The offset after the highest one.
@@ -32,11 +29,8 @@ impl Offsets {
 
     /// The parts of a range that are in the set.
     pub(super) fn within(&self, range: Range<i64>) -> impl Iterator<Item = Range<i64>> {
-        let first = self
-            .0
-            .range(..=range.start)
-            .next_back()
-            .map_or(range.start, |(start, _)| *start);
+        let first =
+            self.0.range(..=range.start).next_back().map_or(range.start, |(start, _)| *start);
         self.0
             .range(first..)
             .take_while(move |(start, _)| **start < range.end)

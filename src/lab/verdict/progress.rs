@@ -67,12 +67,7 @@ pub(super) struct Progress {
 
 impl Progress {
     pub(super) fn new(committed: Option<i64>, log: &Log, now: Millis) -> Self {
-        Self {
-            committed,
-            first_end: log.end,
-            advanced_at: now,
-            ..Self::default()
-        }
+        Self { committed, first_end: log.end, advanced_at: now, ..Self::default() }
     }
 
     pub(super) fn is_read_by(&self, connection: ConnectionId) -> bool {
@@ -117,8 +112,7 @@ impl Progress {
             self.contested_at = Some(now);
         }
         self.readers.retain(|reader| *reader != connection);
-        self.readers
-            .drain(..self.readers.len().saturating_sub(READERS_MAX));
+        self.readers.drain(..self.readers.len().saturating_sub(READERS_MAX));
         self.readers.push_back(connection);
         self.reader_since = now;
     }
@@ -153,28 +147,18 @@ impl Progress {
     /// The offset of the first record that the group is not done with.
     pub(super) fn position(&self, commits: bool) -> i64 {
         let requested = self.requested.map(|(lowest, latest)| {
-            if commits {
-                lowest
-            } else {
-                self.processed.end().unwrap_or(latest)
-            }
+            if commits { lowest } else { self.processed.end().unwrap_or(latest) }
         });
         self.committed.or(requested).unwrap_or(self.first_end)
     }
 
     /// The offset after all that was fetched.
     pub(super) fn delivered_end(&self, commits: bool) -> i64 {
-        self.delivered
-            .end()
-            .unwrap_or_default()
-            .max(self.position(commits))
+        self.delivered.end().unwrap_or_default().max(self.position(commits))
     }
 
     pub(super) fn lag(&self, log: &Log, commits: bool) -> u64 {
-        log.end
-            .saturating_sub(self.position(commits).max(log.start))
-            .try_into()
-            .unwrap_or(0)
+        log.end.saturating_sub(self.position(commits).max(log.start)).try_into().unwrap_or(0)
     }
 
     /// Since when records have waited without progress, if any do.
@@ -202,9 +186,7 @@ impl Progress {
 
     /// Since when its next record has been held back by an open transaction, if it is.
     pub(super) fn blocked_since(&self, log: &Log, commits: bool) -> Option<Millis> {
-        let next = log
-            .next_data(self.position(commits))
-            .filter(|_| !self.is_released)?;
+        let next = log.next_data(self.position(commits)).filter(|_| !self.is_released)?;
         (next.header.min_offset >= log.last_stable_offset()).then_some(next.stored_at)
     }
 
@@ -213,8 +195,7 @@ impl Progress {
         let position = self.position(commits);
         let next = log.next_data(position).filter(|_| !self.is_released);
         next.is_none_or(|next| {
-            self.goal
-                .is_some_and(|goal| next.header.min_offset.max(position) >= goal)
+            self.goal.is_some_and(|goal| next.header.min_offset.max(position) >= goal)
         })
     }
 
@@ -226,13 +207,9 @@ impl Progress {
     pub(super) fn settle_oldest(&mut self, log: &Log) {
         let oldest = log.oldest();
         self.counts = self.counts_before(oldest.end, log);
-        let passed = self
-            .passed()
-            .map_or(self.position(false), |passed| passed.end);
-        self.counts.dropped += count(
-            log,
-            self.delivered.gaps(oldest.start.max(passed)..oldest.end),
-        );
+        let passed = self.passed().map_or(self.position(false), |passed| passed.end);
+        self.counts.dropped +=
+            count(log, self.delivered.gaps(oldest.start.max(passed)..oldest.end));
         self.delivered.forget_before(oldest.end);
         self.processed.forget_before(oldest.end);
     }
@@ -247,9 +224,7 @@ impl Progress {
         let (mut counts, passed) = (self.counts, self.passed().unwrap_or_default());
         let start = passed.start.max(log.start);
         counts.skipped += count(log, self.delivered.gaps(start..passed.end.min(end)));
-        let unprocessed = self
-            .processed
-            .gaps(start..self.committed.unwrap_or(start).min(end));
+        let unprocessed = self.processed.gaps(start..self.committed.unwrap_or(start).min(end));
         counts.lost += count(log, unprocessed.flat_map(|gap| self.delivered.within(gap)));
         counts
     }

@@ -99,12 +99,10 @@ pub struct Problem {
 
 impl Observer {
     pub(crate) fn report(&self, conditions: &Conditions, lab: &LabState<'_>) -> Report {
-        let judged = self.groups.values().filter(|group| {
-            conditions
-                .group
-                .as_deref()
-                .is_none_or(|id| *id == *group.id)
-        });
+        let judged = self
+            .groups
+            .values()
+            .filter(|group| conditions.group.as_deref().is_none_or(|id| *id == *group.id));
         let groups = Vec::from_iter(judged.map(|group| group.report(conditions, self, lab)));
         let exits = self.exits.iter();
         let problems =
@@ -126,16 +124,12 @@ impl Observer {
         };
         let (status, exit_code, headline) = match coverage.conclude(failure.is_some()) {
             _ if conditions.is_empty() => (Status::Passed, 0, keys::LAB_VERDICT_UNCHECKED.into()),
-            GateStatus::Failed => (
-                Status::Failed,
-                1,
-                because(keys::LAB_VERDICT_FAILED, failure.as_ref()),
-            ),
-            GateStatus::Unknown => (
-                Status::Unknown,
-                2,
-                because(keys::LAB_VERDICT_UNKNOWN, coverage.missing.first()),
-            ),
+            GateStatus::Failed => {
+                (Status::Failed, 1, because(keys::LAB_VERDICT_FAILED, failure.as_ref()))
+            }
+            GateStatus::Unknown => {
+                (Status::Unknown, 2, because(keys::LAB_VERDICT_UNKNOWN, coverage.missing.first()))
+            }
             GateStatus::Passed => (Status::Passed, 0, keys::LAB_VERDICT_PASSED.into()),
         };
         Report {
@@ -153,11 +147,7 @@ impl Observer {
 
 impl Problem {
     fn new(code: ProblemCode, text: Message, conditions: &Conditions) -> Self {
-        Self {
-            code,
-            fails: conditions.fails_on(code),
-            text,
-        }
+        Self { code, fails: conditions.fails_on(code), text }
     }
 }
 
@@ -182,10 +172,8 @@ impl Group {
         let processed = known.filter(|_| !self.reported_topics.is_empty());
         let mut unreported = self.unreported_topics().into_iter();
         let lacks_reports = unreported.any(|topic| observer.needs_reports(self, topic));
-        let contested = self
-            .partitions
-            .iter()
-            .filter(|(_, progress)| progress.contested_at.is_some());
+        let contested =
+            self.partitions.iter().filter(|(_, progress)| progress.contested_at.is_some());
         let faults = self.recoveries.iter().map(|recovery| FaultReport {
             fault: recovery.fault.clone(),
             at_ms: recovery.at,
@@ -206,10 +194,7 @@ impl Group {
                 || self.longest_unconsumed.is_some()
                 || self.recoveries.iter().any(|own| own.is_overdue),
             has_committed: self.commits
-                && self
-                    .partitions
-                    .values()
-                    .all(|own| own.committed.is_some() || own.is_released),
+                && self.partitions.values().all(|own| own.committed.is_some() || own.is_released),
             lag: self.lag(lab),
             waiting_ms: self.waiting_ms(lab),
             longest_wait_ms: self.longest_wait_ms,
@@ -256,19 +241,15 @@ impl Group {
         let counted = |key, count: Option<u64>| {
             Some(Message::new(key).with("count", count.filter(|count| *count > 0)?))
         };
-        let overdue = self
-            .recoveries
-            .iter()
-            .find(|recovery| recovery.is_overdue)
-            .map(|recovery| {
-                let key = match recovery.took_ms {
-                    Some(_) => keys::LAB_PROBLEM_SLOW_RECOVERY,
-                    None => keys::LAB_PROBLEM_UNRECOVERED,
-                };
-                Message::new(key)
-                    .with("fault", quoted(&recovery.fault))
-                    .with("seconds", tenths(recovery.took_ms.unwrap_or_default()))
-            });
+        let overdue = self.recoveries.iter().find(|recovery| recovery.is_overdue).map(|recovery| {
+            let key = match recovery.took_ms {
+                Some(_) => keys::LAB_PROBLEM_SLOW_RECOVERY,
+                None => keys::LAB_PROBLEM_UNRECOVERED,
+            };
+            Message::new(key)
+                .with("fault", quoted(&recovery.fault))
+                .with("seconds", tenths(recovery.took_ms.unwrap_or_default()))
+        });
         let repeated = match report.processed_again {
             Some(_) => counted(keys::LAB_PROBLEM_PROCESSED_AGAIN, report.processed_again),
             None => counted(keys::LAB_PROBLEM_FETCHED_AGAIN, report.fetched_again),
@@ -282,9 +263,7 @@ impl Group {
         [
             (
                 ProblemCode::Stalled,
-                self.stall
-                    .as_ref()
-                    .map(|wait| waited(keys::LAB_PROBLEM_STALLED, wait)),
+                self.stall.as_ref().map(|wait| waited(keys::LAB_PROBLEM_STALLED, wait)),
             ),
             (ProblemCode::Unrecovered, overdue),
             (
@@ -293,22 +272,14 @@ impl Group {
                     .as_ref()
                     .map(|wait| waited(keys::LAB_PROBLEM_UNCONSUMED, wait)),
             ),
-            (
-                ProblemCode::Skipped,
-                counted(keys::LAB_PROBLEM_SKIPPED, report.skipped),
-            ),
-            (
-                ProblemCode::Lost,
-                counted(keys::LAB_PROBLEM_LOST, report.lost),
-            ),
+            (ProblemCode::Skipped, counted(keys::LAB_PROBLEM_SKIPPED, report.skipped)),
+            (ProblemCode::Lost, counted(keys::LAB_PROBLEM_LOST, report.lost)),
             (ProblemCode::Repeated, repeated),
             (ProblemCode::TwoOwners, contested),
             (
                 ProblemCode::Lag,
                 limit.map(|limit| {
-                    Message::new(keys::LAB_PROBLEM_LAG)
-                        .with("lag", report.lag)
-                        .with("limit", limit)
+                    Message::new(keys::LAB_PROBLEM_LAG).with("lag", report.lag).with("limit", limit)
                 }),
             ),
         ]

@@ -39,21 +39,17 @@ impl Report {
 }
 
 fn lines(group: &GroupReport) -> impl Iterator<Item = Message> {
-    let fetched = group
-        .fetched
-        .zip(group.fetched_again)
-        .zip(group.skipped)
-        .map(|((count, again), skipped)| {
+    let fetched = group.fetched.zip(group.fetched_again).zip(group.skipped).map(
+        |((count, again), skipped)| {
             let line = Message::new(keys::LAB_TEXT_FETCHED).with("count", count);
             line.with("again", again).with("skipped", skipped)
-        });
+        },
+    );
     let processed = group.processed_again.zip(group.lost);
     let figures = [
         fetched,
         processed.map(|(again, lost)| {
-            Message::new(keys::LAB_TEXT_PROCESSED)
-                .with("again", again)
-                .with("lost", lost)
+            Message::new(keys::LAB_TEXT_PROCESSED).with("again", again).with("lost", lost)
         }),
         (group.dropped > 0)
             .then(|| Message::new(keys::LAB_TEXT_DROPPED).with("count", group.dropped)),
@@ -64,14 +60,9 @@ fn lines(group: &GroupReport) -> impl Iterator<Item = Message> {
             Some(ms) => Message::new(keys::LAB_TEXT_RECOVERED).with("seconds", tenths(ms)),
             None => Message::new(keys::LAB_TEXT_NOT_RECOVERED),
         };
-        line.with("fault", quoted(&fault.fault))
-            .with("at", tenths_passed(fault.at_ms))
+        line.with("fault", quoted(&fault.fault)).with("at", tenths_passed(fault.at_ms))
     });
-    let doubts = group
-        .unknown
-        .iter()
-        .filter(|_| group.status != Status::Failed)
-        .map(unknown);
+    let doubts = group.unknown.iter().filter(|_| group.status != Status::Failed).map(unknown);
     figures
         .into_iter()
         .flatten()
@@ -85,11 +76,7 @@ fn unknown(reason: &Message) -> Message {
 }
 
 fn problem(problem: &Problem) -> Message {
-    let key = if problem.fails {
-        keys::LAB_TEXT_FAILS
-    } else {
-        keys::LAB_TEXT_ALLOWED
-    };
+    let key = if problem.fails { keys::LAB_TEXT_FAILS } else { keys::LAB_TEXT_ALLOWED };
     Message::new(key)
         .with("code", <&str>::from(problem.code))
         .with("reason", vec![problem.text.clone()])

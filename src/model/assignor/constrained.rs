@@ -28,11 +28,8 @@ pub(super) fn assign(
         assignments: Vec::with_capacity(group.total),
     };
     builder.assign_owned(order, racks);
-    let mut kept: Vec<usize> = builder
-        .assignments
-        .iter()
-        .map(|assignment| assignment.partition)
-        .collect();
+    let mut kept: Vec<usize> =
+        builder.assignments.iter().map(|assignment| assignment.partition).collect();
     let by_name: Vec<usize> = (0..group.topics.len()).collect();
     let all: Vec<usize> = (0..group.total).collect();
     let mut unassigned = group.unassigned(&all, &mut kept, &by_name);
@@ -101,11 +98,7 @@ impl Builder<'_> {
                 self.revoked_from[partition] = Some(*member);
             }
             self.size[*member] = keeps;
-            let keep = |partition| IndexedAssignment {
-                partition,
-                member: *member,
-                why: Why::Kept,
-            };
+            let keep = |partition| IndexedAssignment { partition, member: *member, why: Why::Kept };
             self.assignments.extend(claimed.drain(..).map(keep));
         }
     }
@@ -130,13 +123,9 @@ impl Builder<'_> {
         }
         let rack_local = |partition: &usize| -> usize {
             let racks = self.group.racks(*partition);
-            let distinct = racks
-                .iter()
-                .enumerate()
-                .filter(|(at, rack)| !racks[..*at].contains(rack));
-            distinct
-                .filter_map(|(_, rack)| members_per_rack.get(&**rack))
-                .sum()
+            let distinct =
+                racks.iter().enumerate().filter(|(at, rack)| !racks[..*at].contains(rack));
+            distinct.filter_map(|(_, rack)| members_per_rack.get(&**rack)).sum()
         };
         unassigned.sort_by_cached_key(rack_local);
         let mut next = 0;
@@ -150,10 +139,7 @@ impl Builder<'_> {
         let count = self.under_min_quota.len();
         let around = (0..count).map(|step| (*next + step) % count);
         let rack_local = |member: usize| self.group.rack_local(member, partition);
-        if let Some(at) = around
-            .into_iter()
-            .find(|at| rack_local(self.under_min_quota[*at]))
-        {
+        if let Some(at) = around.into_iter().find(|at| rack_local(self.under_min_quota[*at])) {
             let member = self.under_min_quota[at];
             *next = at + 1;
             if self.size[member] + 1 >= self.min_quota {
@@ -165,17 +151,11 @@ impl Builder<'_> {
                     self.exactly_min_quota.push_back(member);
                 }
             }
-            *next = next
-                .checked_rem(self.under_min_quota.len())
-                .unwrap_or_default();
+            *next = next.checked_rem(self.under_min_quota.len()).unwrap_or_default();
             self.assign_to(partition, member, Why::Rack);
             return true;
         }
-        let Some(at) = self
-            .exactly_min_quota
-            .iter()
-            .position(|member| rack_local(*member))
-        else {
+        let Some(at) = self.exactly_min_quota.iter().position(|member| rack_local(*member)) else {
             return false;
         };
         let member = self.exactly_min_quota[at];
@@ -209,11 +189,7 @@ impl Builder<'_> {
             self.over_min_quota == self.over_min_quota_expected
                 && self.size[*member] == self.min_quota
         };
-        if self.under_min_quota.iter().all(done) {
-            Ok(())
-        } else {
-            Err(Exception::IllegalState)
-        }
+        if self.under_min_quota.iter().all(done) { Ok(()) } else { Err(Exception::IllegalState) }
     }
 
     /// Counts a member above the minimum quota. Once enough are, all other members are full.
@@ -232,10 +208,6 @@ impl Builder<'_> {
             None => why,
         };
         self.size[member] += 1;
-        self.assignments.push(IndexedAssignment {
-            partition,
-            member,
-            why,
-        });
+        self.assignments.push(IndexedAssignment { partition, member, why });
     }
 }

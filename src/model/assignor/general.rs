@@ -40,11 +40,7 @@ pub(super) fn assign(
     builder.fix_assignments();
     all.retain(|partition| builder.can_be_reassigned(*partition));
     unassigned.retain(|partition| builder.can_be_reassigned(*partition));
-    let before = (
-        builder.owner.clone(),
-        builder.size.clone(),
-        builder.balance_score(),
-    );
+    let before = (builder.owner.clone(), builder.size.clone(), builder.balance_score());
     if !revocation_required {
         builder.perform_reassignments(&unassigned)?;
     }
@@ -54,11 +50,7 @@ pub(super) fn assign(
     }
     let owners = builder.owner.iter().enumerate();
     let assignments = owners.filter_map(|(partition, owner)| {
-        Some(IndexedGroup::assignment(
-            partition,
-            (*owner)?,
-            claims.owner[partition],
-        ))
+        Some(IndexedGroup::assignment(partition, (*owner)?, claims.owner[partition]))
     });
     Ok(assignments.collect())
 }
@@ -71,10 +63,7 @@ fn previous_owners(
 ) -> Vec<Option<usize>> {
     let mut previous: Vec<Option<usize>> = vec![None; group.partitions.len()];
     let generation = |member: usize| claims.generation[member];
-    for member in order
-        .iter()
-        .filter(|member| generation(**member) < claims.max_generation)
-    {
+    for member in order.iter().filter(|member| generation(**member) < claims.max_generation) {
         for partition in &group.claims[*member] {
             let known = &mut previous[*partition];
             if known.is_none_or(|known| generation(known) < generation(*member)) {
@@ -115,9 +104,7 @@ impl Builder<'_> {
         for (partition, owner) in self.owner.iter_mut().enumerate() {
             let Some(member) = *owner else { continue };
             let topic = self.group.partitions[partition].topic;
-            let subscribed = self.group.subscriptions[member]
-                .binary_search(&topic)
-                .is_ok();
+            let subscribed = self.group.subscriptions[member].binary_search(&topic).is_ok();
             if subscribed && (!racks || self.group.rack_compatible(member, partition)) {
                 self.size[member] += 1;
             } else {
@@ -138,9 +125,8 @@ impl Builder<'_> {
         }
         let rows = topics.iter().map(|topic| &self.group.topics[*topic]);
         let all: Vec<usize> = rows.flat_map(IndexedTopic::partitions).collect();
-        let mut kept: Vec<usize> = (0..self.owner.len())
-            .filter(|partition| self.owner[*partition].is_some())
-            .collect();
+        let mut kept: Vec<usize> =
+            (0..self.owner.len()).filter(|partition| self.owner[*partition].is_some()).collect();
         let unassigned = self.group.unassigned(&all, &mut kept, &rank);
         (all, unassigned)
     }
@@ -213,9 +199,7 @@ impl Builder<'_> {
 
     /// Returns the eligible subscriber with the fewest partitions. Ties go to the lowest id.
     fn least_loaded(&self, partition: usize, eligible: impl Fn(usize) -> bool) -> Option<usize> {
-        let subscribers = self.subscribers[self.group.partitions[partition].topic]
-            .iter()
-            .copied();
+        let subscribers = self.subscribers[self.group.partitions[partition].topic].iter().copied();
         let subscribers = subscribers.filter(|member| eligible(*member));
         subscribers.min_by_key(|member| (self.size[*member], self.rank[*member]))
     }
@@ -224,10 +208,7 @@ impl Builder<'_> {
     fn reassign(&mut self, partition: usize, owner: usize, to: usize) {
         let topic = self.group.partitions[partition].topic;
         let from = self.moved[partition].map_or(owner, |(source, _)| source);
-        let returning = self
-            .moves
-            .get(&(topic, to, from))
-            .and_then(java::HashSet::first);
+        let returning = self.moves.get(&(topic, to, from)).and_then(java::HashSet::first);
         let partition = returning.unwrap_or(partition);
         let owner = self.owner[partition].replace(to).unwrap_or(owner);
         self.size[owner] -= 1;
@@ -247,10 +228,7 @@ impl Builder<'_> {
             let number = self.group.partitions[partition].number;
             let hash = java::partition_hash(self.group.topics[topic].name, number);
             self.moved[partition] = Some((source, to));
-            self.moves
-                .entry((topic, source, to))
-                .or_default()
-                .insert(hash, partition);
+            self.moves.entry((topic, source, to)).or_default().insert(hash, partition);
         }
         self.balanced = None;
     }
@@ -265,11 +243,7 @@ impl Builder<'_> {
                 && owner.is_some_and(|owner| self.size[*member] + 1 < self.size[owner])
         };
         if !self.imbalance.as_ref().is_some_and(still_imbalanced) {
-            self.imbalance = if self.is_even() {
-                None
-            } else {
-                self.find_imbalance()
-            };
+            self.imbalance = if self.is_even() { None } else { self.find_imbalance() };
         }
         self.balanced = Some(self.imbalance.is_none());
         self.imbalance.is_none()
@@ -278,9 +252,7 @@ impl Builder<'_> {
     fn is_even(&self) -> bool {
         let sizes = || self.movable().map(|member| self.size[member]);
         let (least, most) = (sizes().min(), sizes().max());
-        least
-            .zip(most)
-            .is_none_or(|(least, most)| least + 1 >= most)
+        least.zip(most).is_none_or(|(least, most)| least + 1 >= most)
     }
 
     fn find_imbalance(&self) -> Option<(usize, usize)> {
@@ -295,9 +267,8 @@ impl Builder<'_> {
         }
         let mut members = self.movable().filter(|member| self.can_get_more(*member));
         members.find_map(|member| {
-            let mut subscriptions = self.group.subscriptions[member]
-                .iter()
-                .map(|topic| largest[*topic]);
+            let mut subscriptions =
+                self.group.subscriptions[member].iter().map(|topic| largest[*topic]);
             let (_, partition) = subscriptions.find(|(most, _)| self.size[member] + 1 < *most)?;
             Some((member, partition))
         })
@@ -326,19 +297,12 @@ impl Builder<'_> {
 
     /// Returns a member's load. Kafka throws for a fixed member, which it has removed from its map.
     fn size_of(&self, member: usize) -> Result<usize, Exception> {
-        if self.fixed[member] {
-            Err(Exception::NullPointer)
-        } else {
-            Ok(self.size[member])
-        }
+        if self.fixed[member] { Err(Exception::NullPointer) } else { Ok(self.size[member]) }
     }
 
     /// Returns the total number of partitions of `topics`.
     fn partition_count(&self, topics: &[usize]) -> usize {
-        topics
-            .iter()
-            .map(|topic| self.group.topics[*topic].partition_count)
-            .sum()
+        topics.iter().map(|topic| self.group.topics[*topic].partition_count).sum()
     }
 
     fn can_be_reassigned(&self, partition: usize) -> bool {

@@ -83,11 +83,8 @@ impl<'g> IndexedGroup<'g> {
         }
         let number_of = |topic: &str| numbers.get(topic).copied().flatten();
         let subscriptions = group.members.iter().map(|member| {
-            let mut subscriptions: Vec<usize> = member
-                .topics
-                .iter()
-                .filter_map(|topic| number_of(topic))
-                .collect();
+            let mut subscriptions: Vec<usize> =
+                member.topics.iter().filter_map(|topic| number_of(topic)).collect();
             subscriptions.sort();
             subscriptions.dedup();
             subscriptions
@@ -104,10 +101,8 @@ impl<'g> IndexedGroup<'g> {
         let mut nonexistent = BTreeMap::new();
         for member in &group.members {
             let claims = member.owned.iter().filter_map(|owned| {
-                let partition = IndexedPartition {
-                    topic: number_of(&owned.topic)?,
-                    number: owned.partition,
-                };
+                let partition =
+                    IndexedPartition { topic: number_of(&owned.topic)?, number: owned.partition };
                 Some(indexed.number_of(partition, &mut nonexistent))
             });
             let claims = claims.collect();
@@ -122,15 +117,12 @@ impl<'g> IndexedGroup<'g> {
         nonexistent: &mut BTreeMap<IndexedPartition, usize>,
     ) -> usize {
         let topic = &self.topics[partition.topic];
-        let number = usize::try_from(partition.number)
-            .ok()
-            .filter(|number| *number < topic.partition_count);
+        let number =
+            usize::try_from(partition.number).ok().filter(|number| *number < topic.partition_count);
         if let Some(number) = number {
             return topic.first + number;
         }
-        let known = *nonexistent
-            .entry(partition)
-            .or_insert(self.partitions.len());
+        let known = *nonexistent.entry(partition).or_insert(self.partitions.len());
         if known == self.partitions.len() {
             self.partitions.push(partition);
         }
@@ -163,11 +155,8 @@ impl<'g> IndexedGroup<'g> {
         let names = &self.members[member].topics;
         let hashes = names.iter().map(|name| java_hash_code(name));
         let order = java::iteration_order(hashes, java::capacity_for(names.len()));
-        let find = |at: usize| {
-            self.topics
-                .binary_search_by(|topic| topic.name.cmp(&names[at]))
-                .ok()
-        };
+        let find =
+            |at: usize| self.topics.binary_search_by(|topic| topic.name.cmp(&names[at])).ok();
         order.into_iter().filter_map(find).collect()
     }
 
@@ -198,16 +187,13 @@ impl<'g> IndexedGroup<'g> {
         };
         kept.sort_by_key(key);
         let mut kept = kept.iter().peekable();
-        let unassigned = all
-            .iter()
-            .filter(|partition| kept.next_if_eq(partition).is_none());
+        let unassigned = all.iter().filter(|partition| kept.next_if_eq(partition).is_none());
         unassigned.copied().collect()
     }
 
     /// Whether the member has no rack, or its rack has a replica of the partition.
     pub(super) fn rack_compatible(&self, member: usize, partition: usize) -> bool {
-        self.rack(member)
-            .is_none_or(|_| self.rack_local(member, partition))
+        self.rack(member).is_none_or(|_| self.rack_local(member, partition))
     }
 
     /// Whether the member's rack has a replica of the partition.
@@ -221,17 +207,13 @@ impl<'g> IndexedGroup<'g> {
     }
 
     pub(super) fn rack(&self, member: usize) -> Option<&'g str> {
-        self.members[member]
-            .rack
-            .as_deref()
-            .filter(|rack| !rack.is_empty())
+        self.members[member].rack.as_deref().filter(|rack| !rack.is_empty())
     }
 
     pub(super) fn racks(&self, partition: usize) -> &'g [Arc<str>] {
         let IndexedPartition { topic, number } = self.partitions[partition];
-        let racks = usize::try_from(number)
-            .ok()
-            .and_then(|number| self.topics[topic].racks.get(number));
+        let racks =
+            usize::try_from(number).ok().and_then(|number| self.topics[topic].racks.get(number));
         racks.map_or(&[], Vec::as_slice)
     }
 
@@ -242,20 +224,12 @@ impl<'g> IndexedGroup<'g> {
         members: impl Iterator<Item = usize>,
         partitions: Range<usize>,
     ) -> bool {
-        let all = partitions
-            .clone()
-            .flat_map(|partition| self.racks(partition));
-        let racks: BTreeSet<&str> = all
-            .map(|rack| &**rack)
-            .filter(|rack| !rack.is_empty())
-            .collect();
+        let all = partitions.clone().flat_map(|partition| self.racks(partition));
+        let racks: BTreeSet<&str> =
+            all.map(|rack| &**rack).filter(|rack| !rack.is_empty()).collect();
         let mut of_members = members.filter_map(|member| self.rack(member));
         let shared = of_members.any(|rack| racks.contains(rack));
-        let everywhere = |partition| {
-            racks
-                .iter()
-                .all(|rack| self.has_replica_in(partition, rack))
-        };
+        let everywhere = |partition| racks.iter().all(|rack| self.has_replica_in(partition, rack));
         shared && !partitions.into_iter().all(everywhere)
     }
 
@@ -270,24 +244,13 @@ impl<'g> IndexedGroup<'g> {
             Some(_) => Why::Moved,
             None => Why::Balanced,
         };
-        IndexedAssignment {
-            partition,
-            member,
-            why,
-        }
+        IndexedAssignment { partition, member, why }
     }
 
     pub(super) fn resolve(&self, assignment: IndexedAssignment) -> AssignedPartition {
         let IndexedPartition { topic, number } = self.partitions[assignment.partition];
-        let partition = Partition {
-            topic: Arc::clone(self.topics[topic].name),
-            partition: number,
-        };
-        AssignedPartition {
-            partition,
-            member: assignment.member,
-            why: assignment.why,
-        }
+        let partition = Partition { topic: Arc::clone(self.topics[topic].name), partition: number };
+        AssignedPartition { partition, member: assignment.member, why: assignment.why }
     }
 
     fn sorted(&self, compare: impl Fn(&Member, &Member) -> std::cmp::Ordering) -> Vec<usize> {

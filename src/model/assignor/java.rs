@@ -25,11 +25,8 @@ pub(crate) fn iteration_order(hashes: impl Iterator<Item = i32>, mut capacity: u
     for count in 1..=hashes.len() {
         capacity = capacity_after_insert(capacity, &hashes[..count]);
     }
-    let mut order: Vec<(u32, usize)> = hashes
-        .iter()
-        .map(|hash| bucket(*hash, capacity))
-        .zip(0..)
-        .collect();
+    let mut order: Vec<(u32, usize)> =
+        hashes.iter().map(|hash| bucket(*hash, capacity)).zip(0..).collect();
     order.sort();
     order.into_iter().map(|(_, index)| index).collect()
 }
@@ -45,9 +42,7 @@ pub(super) fn capacity_for(count: usize) -> u32 {
 /// Number of buckets of `new HashMap<>((int) (count / 0.75f + 1))`.
 pub(super) fn presized(count: usize) -> u32 {
     let wanted = u64_of(count) * 4 / 3 + 1;
-    u32::try_from(wanted)
-        .unwrap_or(u32::MAX / 2)
-        .next_power_of_two()
+    u32::try_from(wanted).unwrap_or(u32::MAX / 2).next_power_of_two()
 }
 
 /// A set with Java's iteration order that supports removal.
@@ -92,11 +87,7 @@ impl<T: Copy + Eq> HashSet<T> {
 
 impl<T> Default for HashSet<T> {
     fn default() -> Self {
-        Self {
-            hashes: Vec::new(),
-            items: Vec::new(),
-            capacity: DEFAULT_CAPACITY,
-        }
+        Self { hashes: Vec::new(), items: Vec::new(), capacity: DEFAULT_CAPACITY }
     }
 }
 
@@ -105,9 +96,8 @@ impl<T> Default for HashSet<T> {
 /// It doubles above a load of 0.75 and, below 64 buckets, when a bucket receives a ninth entry.
 fn capacity_after_insert(mut capacity: u32, hashes: &[i32]) -> u32 {
     if let Some(last) = hashes.last().filter(|_| capacity < 64) {
-        let colliding = hashes
-            .iter()
-            .filter(|hash| bucket(**hash, capacity) == bucket(*last, capacity));
+        let colliding =
+            hashes.iter().filter(|hash| bucket(**hash, capacity) == bucket(*last, capacity));
         if colliding.count() > 8 {
             capacity *= 2;
         }
@@ -117,11 +107,7 @@ fn capacity_after_insert(mut capacity: u32, hashes: &[i32]) -> u32 {
 
 /// Returns `capacity`, doubled if `len` entries exceed a load of 0.75.
 pub(super) fn resized(capacity: u32, len: usize) -> u32 {
-    if u64_of(len) * 4 > u64::from(capacity) * 3 {
-        capacity.saturating_mul(2)
-    } else {
-        capacity
-    }
+    if u64_of(len) * 4 > u64::from(capacity) * 3 { capacity.saturating_mul(2) } else { capacity }
 }
 
 /// Number of buckets of `new HashMap<>()` after `count` insertions.
@@ -155,18 +141,9 @@ mod tests {
     #[test]
     fn iterates_by_bucket_then_insertion_order() {
         // 17 falls into the bucket of 1 until the 13th entry doubles the table.
-        assert_eq!(
-            iteration_order([17, 3, 1].into_iter(), DEFAULT_CAPACITY),
-            [0, 2, 1]
-        );
-        assert_eq!(
-            iteration_order((0..12).chain([17]), DEFAULT_CAPACITY).last(),
-            Some(&12)
-        );
-        assert_eq!(
-            iteration_order((0..11).chain([17]), DEFAULT_CAPACITY)[2],
-            11
-        );
+        assert_eq!(iteration_order([17, 3, 1].into_iter(), DEFAULT_CAPACITY), [0, 2, 1]);
+        assert_eq!(iteration_order((0..12).chain([17]), DEFAULT_CAPACITY).last(), Some(&12));
+        assert_eq!(iteration_order((0..11).chain([17]), DEFAULT_CAPACITY)[2], 11);
         assert_eq!([11, 12, 24].map(capacity_for), [16, 32, 64]);
     }
 }

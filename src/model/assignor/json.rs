@@ -13,10 +13,7 @@ impl Group {
     #[must_use]
     pub fn to_json(&self) -> Json {
         let by_topic = |value: fn(&Topic) -> Value| -> Value {
-            self.topics
-                .iter()
-                .map(|(name, topic)| (&**name, value(topic)))
-                .collect()
+            self.topics.iter().map(|(name, topic)| (&**name, value(topic))).collect()
         };
         Json::from(json!({
             "topics": by_topic(|topic| json!(topic.partitions)),

@@ -87,10 +87,7 @@ pub struct Partition {
 
 impl Partition {
     pub(crate) fn new(topic: &Arc<str>, partition: i32) -> Self {
-        Self {
-            topic: topic.clone(),
-            partition,
-        }
+        Self { topic: topic.clone(), partition }
     }
 }
 
@@ -191,10 +188,8 @@ pub enum Exception {
 
 impl Group {
     fn subscription_type(&self) -> SubscriptionType {
-        let mut subscriptions = self
-            .members
-            .iter()
-            .map(|member| BTreeSet::from_iter(&member.topics));
+        let mut subscriptions =
+            self.members.iter().map(|member| BTreeSet::from_iter(&member.topics));
         let first = subscriptions.next().unwrap_or_default();
         if subscriptions.all(|topics| topics == first) {
             SubscriptionType::Homogeneous
@@ -208,10 +203,7 @@ impl Topic {
     /// Creates a topic without rack information or id.
     #[must_use]
     pub fn of(partitions: u32) -> Self {
-        Self {
-            partitions,
-            ..Self::default()
-        }
+        Self { partitions, ..Self::default() }
     }
 }
 
@@ -221,10 +213,7 @@ impl Partition {
         topic: Arc<str>,
         numbers: impl IntoIterator<Item = i32>,
     ) -> impl Iterator<Item = Self> {
-        numbers.into_iter().map(move |partition| Self {
-            topic: Arc::clone(&topic),
-            partition,
-        })
+        numbers.into_iter().map(move |partition| Self { topic: Arc::clone(&topic), partition })
     }
 }
 
@@ -271,9 +260,7 @@ impl Assignor {
     /// Looks up an assignor by the name that [`Self::as_str`] returns.
     #[must_use]
     pub fn from_name(name: &str) -> Option<Self> {
-        Self::ALL
-            .into_iter()
-            .find(|assignor| assignor.as_str() == name)
+        Self::ALL.into_iter().find(|assignor| assignor.as_str() == name)
     }
 
     /// Like [`Self::from_name`], but also accepts any letter case and Kafka's Java class names, as
@@ -284,9 +271,7 @@ impl Assignor {
         let setting = plain(setting);
         let (package, class) = setting.rsplit_once('.').unwrap_or(("", &setting));
         let name = class.strip_suffix("assignor").unwrap_or(class);
-        let assignor = Self::ALL
-            .into_iter()
-            .find(|assignor| plain(assignor.as_str()) == name)?;
+        let assignor = Self::ALL.into_iter().find(|assignor| plain(assignor.as_str()) == name)?;
         match (package, assignor) {
             ("org.apache.kafka.coordinator.group.assignor", Self::Range) => Some(Self::ServerRange),
             (
@@ -369,10 +354,7 @@ impl Assignor {
             }
             _ => assignments.sort_by_key(|assignment| indexed.partitions[assignment.partition]),
         }
-        Ok(assignments
-            .into_iter()
-            .map(|assignment| indexed.resolve(assignment))
-            .collect())
+        Ok(assignments.into_iter().map(|assignment| indexed.resolve(assignment)).collect())
     }
 }
 

@@ -35,10 +35,7 @@ fn by_rack(states: &mut [TopicState<'_>], assignments: &mut Vec<IndexedAssignmen
         let has_racks = subscribers.any(|member| state.group.rack(*member).is_some());
         // Kafka counts the partitions only if a subscriber has a rack.
         let partitions = if has_racks { state.unassigned.len() } else { 0 };
-        co_partitioned
-            .entry((state.subscribers.clone(), partitions))
-            .or_default()
-            .push(topic);
+        co_partitioned.entry((state.subscribers.clone(), partitions)).or_default().push(topic);
     }
     for ((subscribers, partitions), topics) in &co_partitioned {
         match topics.as_slice() {
@@ -68,9 +65,7 @@ fn assign_co_partitioned(
             topics.iter().all(|topic| {
                 let state = &states[*topic];
                 state.remaining_quota(*subscriber) > 0
-                    && state
-                        .group
-                        .rack_compatible(subscribers[*subscriber], state.first + number)
+                    && state.group.rack_compatible(subscribers[*subscriber], state.first + number)
             })
         };
         let Some(at) = left.iter().position(fits) else {
@@ -81,10 +76,7 @@ fn assign_co_partitioned(
             let state = &mut states[*topic];
             state.assign_to(subscriber, state.first + number, Why::Rack, assignments);
         }
-        if topics
-            .iter()
-            .all(|topic| states[*topic].remaining_quota(subscriber) == 0)
-        {
+        if topics.iter().all(|topic| states[*topic].remaining_quota(subscriber) == 0) {
             left.remove(at);
         }
     }
@@ -126,8 +118,7 @@ impl<'t> TopicState<'t> {
 
     fn use_rack_awareness(&self) -> bool {
         let partitions = self.first..self.first + self.unassigned.len();
-        self.group
-            .use_rack_awareness(self.subscribers.iter().copied(), partitions)
+        self.group.use_rack_awareness(self.subscribers.iter().copied(), partitions)
     }
 
     /// Returns how many more partitions the subscriber may receive.
@@ -145,10 +136,7 @@ impl<'t> TopicState<'t> {
         let unassigned = self.unassigned.iter().copied();
         let fitting = unassigned
             .filter(|partition| !rack_compatible || self.group.rack_compatible(member, *partition));
-        for partition in fitting
-            .take(self.remaining_quota(subscriber))
-            .collect::<Vec<_>>()
-        {
+        for partition in fitting.take(self.remaining_quota(subscriber)).collect::<Vec<_>>() {
             let why = if rack_compatible {
                 Why::Rack
             } else if self.counts[subscriber] < self.quota {

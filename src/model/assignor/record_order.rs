@@ -22,11 +22,7 @@ pub(super) struct Transfer {
 
 impl Transfer {
     pub(super) const fn new(partition: usize, from: Option<usize>, to: Option<usize>) -> Self {
-        Self {
-            partition,
-            from,
-            to,
-        }
+        Self { partition, from, to }
     }
 }
 
@@ -136,14 +132,12 @@ pub(super) fn sort_range(
     assignments.sort_by_cached_key(|assignment| {
         let (member, topic_count) = match subscriptions {
             SubscriptionType::Homogeneous => (order[0], group.topics.len()),
-            SubscriptionType::Heterogeneous => (
-                assignment.member,
-                group.members[assignment.member].topics.len(),
-            ),
+            SubscriptionType::Heterogeneous => {
+                (assignment.member, group.members[assignment.member].topics.len())
+            }
         };
-        let (buckets, positions) = &*layouts
-            .entry(member)
-            .or_insert_with(|| layout(member, topic_count));
+        let (buckets, positions) =
+            &*layouts.entry(member).or_insert_with(|| layout(member, topic_count));
         let partition = group.partitions[assignment.partition];
         (
             topic_bucket(group, partition.topic, *buckets),
@@ -164,9 +158,8 @@ fn topic_maps(
     stored: StoredState<'_>,
 ) -> Vec<TopicMap> {
     let counts = stored.target_topic_counts.iter().enumerate();
-    let mut maps: Vec<_> = counts
-        .map(|(member, count)| TopicMap::copy(group, member, *count))
-        .collect();
+    let mut maps: Vec<_> =
+        counts.map(|(member, count)| TopicMap::copy(group, member, *count)).collect();
     let initial = initial_buckets(group, stored.subscriptions);
     for (at, transfer) in transfers.iter().enumerate() {
         let topic = group.partitions[transfer.partition].topic;

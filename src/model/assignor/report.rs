@@ -108,17 +108,9 @@ impl Report {
                 ..MemberAssignment::default()
             });
         }
-        let mut totals = Totals {
-            partitions: u32_of(assigned.len()),
-            ..Totals::default()
-        };
+        let mut totals = Totals { partitions: u32_of(assigned.len()), ..Totals::default() };
         let mut partitions = Vec::with_capacity(assigned.len());
-        for AssignedPartition {
-            partition,
-            member: to,
-            why,
-        } in assigned
-        {
+        for AssignedPartition { partition, member: to, why } in assigned {
             let owners = owners.get(&partition).map_or(&[][..], Vec::as_slice);
             let stays = owners.contains(&to) && why != Why::Withheld;
             let generation = |owner: usize| {
@@ -126,10 +118,7 @@ impl Report {
                 owner.generation.max(owner.subscription_generation)
             };
             // The latest generation wins; ties go to the first member.
-            let latest = owners
-                .iter()
-                .copied()
-                .min_by_key(|owner| Reverse(generation(*owner)));
+            let latest = owners.iter().copied().min_by_key(|owner| Reverse(generation(*owner)));
             let from = if stays { Some(to) } else { latest };
             totals.kept += u32::from(stays);
             totals.moved += u32::from(!owners.is_empty() && !stays);
@@ -148,13 +137,7 @@ impl Report {
         let counts = || members.iter().map(|assignment| assignment.count);
         totals.least = counts().min().unwrap_or_default();
         totals.most = counts().max().unwrap_or_default();
-        Self {
-            assignor,
-            exception,
-            members,
-            partitions,
-            totals,
-        }
+        Self { assignor, exception, members, partitions, totals }
     }
 
     /// Returns the group as it rejoins in the next generation, owning this assignment.
@@ -168,12 +151,9 @@ impl Report {
         let generation = generations.max().unwrap_or(-1).saturating_add(1);
         for (member, assignment) in next.members.iter_mut().zip(&self.members) {
             let owned =
-                assignment
-                    .topics
-                    .iter()
-                    .flat_map(|TopicPartitions { topic, partitions }| {
-                        Partition::of_topic(Arc::clone(topic), partitions.iter().copied())
-                    });
+                assignment.topics.iter().flat_map(|TopicPartitions { topic, partitions }| {
+                    Partition::of_topic(Arc::clone(topic), partitions.iter().copied())
+                });
             member.owned = owned.collect();
             member.generation = generation;
             member.subscription_generation = generation;
@@ -225,11 +205,7 @@ impl MemberAssignment {
         self.kept += u32::from(stays);
         // After a claim on a nonexistent partition, Kafka may assign another partition twice.
         self.lost = self.lost.saturating_sub(u32::from(stays));
-        match self
-            .topics
-            .last_mut()
-            .filter(|last| last.topic == partition.topic)
-        {
+        match self.topics.last_mut().filter(|last| last.topic == partition.topic) {
             Some(last) => last.partitions.push(partition.partition),
             None => self.topics.push(TopicPartitions {
                 topic: Arc::clone(&partition.topic),

@@ -21,10 +21,7 @@ pub(super) fn assign(
         assignments
     };
     if cooperative {
-        for assignment in assignments
-            .iter_mut()
-            .filter(|assignment| assignment.why == Why::Moved)
-        {
+        for assignment in assignments.iter_mut().filter(|assignment| assignment.why == Why::Moved) {
             assignment.why = Why::Withheld;
         }
     }
@@ -57,10 +54,7 @@ impl Claims {
         let mut claims = Self {
             owner: vec![None; group.partitions.len()],
             multiple_owners: vec![false; group.partitions.len()],
-            max_generation: generation
-                .iter()
-                .copied()
-                .fold(group.generation_seen, i32::max),
+            max_generation: generation.iter().copied().fold(group.generation_seen, i32::max),
             generation,
         };
         let mut last_to_claim: Vec<Option<usize>> = vec![None; group.partitions.len()];

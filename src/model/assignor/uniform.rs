@@ -23,23 +23,13 @@ pub(super) fn assign(
         }
     }
     let owner = if stored.subscriptions == SubscriptionType::Homogeneous {
-        homogeneous(
-            group,
-            &order,
-            &before,
-            stored.target_topic_counts,
-            transfers,
-        )?
+        homogeneous(group, &order, &before, stored.target_topic_counts, transfers)?
     } else {
         Heterogeneous::new(group, &order, &before, transfers).assign()
     };
     let owners = owner.into_iter().enumerate();
     let assignments = owners.filter_map(|(partition, owner)| {
-        Some(IndexedGroup::assignment(
-            partition,
-            owner?,
-            before[partition],
-        ))
+        Some(IndexedGroup::assignment(partition, owner?, before[partition]))
     });
     Ok(assignments.collect())
 }
@@ -87,11 +77,7 @@ fn homogeneous(
             transfers.push(Transfer::new(partition, None, Some(member)));
         }
     }
-    if unassigned.is_empty() {
-        Ok(owner)
-    } else {
-        Err(Exception::PartitionAssignor)
-    }
+    if unassigned.is_empty() { Ok(owner) } else { Err(Exception::PartitionAssignor) }
 }
 
 /// Returns the topics in the order of Java's set of topic ids, which is filled from the set of
@@ -102,9 +88,7 @@ fn topics_in_order(group: &IndexedGroup<'_>, order: &[usize]) -> Vec<usize> {
     };
     let size = java::capacity_for(group.members[*first].topics.len());
     let known = group.subscription_in_set_order(*first);
-    let hashes = known
-        .iter()
-        .map(|topic| java::uuid_hash(group.topics[*topic].id));
+    let hashes = known.iter().map(|topic| java::uuid_hash(group.topics[*topic].id));
     let order = java::iteration_order(hashes, size).into_iter();
     order.map(|at| known[at]).collect()
 }
@@ -113,20 +97,14 @@ fn topics_in_order(group: &IndexedGroup<'_>, order: &[usize]) -> Vec<usize> {
 /// topics has at least `buckets` buckets.
 fn owned_in_order(group: &IndexedGroup<'_>, member: usize, buckets: u32) -> Vec<Vec<usize>> {
     let mut seen = BTreeSet::new();
-    let partitions = group.claims[member]
-        .iter()
-        .filter(|partition| seen.insert(**partition));
+    let partitions = group.claims[member].iter().filter(|partition| seen.insert(**partition));
     let topics =
         grouped(partitions.map(|partition| (group.partitions[*partition].topic, *partition)));
-    let hashes = topics
-        .iter()
-        .map(|(topic, _)| java::uuid_hash(group.topics[*topic].id));
+    let hashes = topics.iter().map(|(topic, _)| java::uuid_hash(group.topics[*topic].id));
     let order = java::iteration_order(hashes, buckets).into_iter();
     let in_order = order.map(|at| {
         let partitions = &topics[at].1;
-        let numbers = partitions
-            .iter()
-            .map(|partition| group.partitions[*partition].number);
+        let numbers = partitions.iter().map(|partition| group.partitions[*partition].number);
         let order = java::iteration_order(numbers, java::capacity_for(partitions.len()));
         order.into_iter().map(|at| partitions[at]).collect()
     });
@@ -166,14 +144,7 @@ impl<'t> Heterogeneous<'t> {
             Some(at[owner])
         });
         let owner = owner.collect();
-        Self {
-            group,
-            order,
-            subscribers: group.subscribers(order),
-            owner,
-            size,
-            transfers,
-        }
+        Self { group, order, subscribers: group.subscribers(order), owner, size, transfers }
     }
 
     fn assign(mut self) -> Vec<Option<usize>> {
@@ -192,19 +163,13 @@ impl<'t> Heterogeneous<'t> {
                 last_moved = Some(topic);
             }
         }
-        self.owner
-            .into_iter()
-            .map(|owner| owner.map(|at| self.order[at]))
-            .collect()
+        self.owner.into_iter().map(|owner| owner.map(|at| self.order[at])).collect()
     }
 
     /// Orders topics by most partitions per subscriber, then fewest subscribers, then topic id.
     fn compare_topics(&self, left: usize, right: usize) -> std::cmp::Ordering {
         let key = |topic: usize| {
-            (
-                self.group.topics[topic].partition_count,
-                self.subscribers[topic].len(),
-            )
+            (self.group.topics[topic].partition_count, self.subscribers[topic].len())
         };
         let ((partitions, subscribers), (right_partitions, right_subscribers)) =
             (key(left), key(right));
@@ -214,8 +179,7 @@ impl<'t> Heterogeneous<'t> {
             // Java compares the lower 64 bits as a signed number too.
             id ^ (1 << 63)
         };
-        load.then(subscribers.cmp(&right_subscribers))
-            .then_with(|| id(left).cmp(&id(right)))
+        load.then(subscribers.cmp(&right_subscribers)).then_with(|| id(left).cmp(&id(right)))
     }
 
     /// Assigns a topic's unassigned partitions to its least loaded subscribers.
@@ -263,8 +227,7 @@ impl<'t> Heterogeneous<'t> {
         }
         self.size[to] += 1;
         let from = from.map(|at| self.order[at]);
-        self.transfers
-            .push(Transfer::new(partition, from, Some(self.order[to])));
+        self.transfers.push(Transfer::new(partition, from, Some(self.order[to])));
     }
 
     /// Returns a topic's subscribers, least loaded first.
@@ -288,16 +251,8 @@ struct LeastLoaded {
 impl LeastLoaded {
     fn new(members: Vec<usize>, size: &[usize]) -> Self {
         let level = members.first().map_or(0, |member| size[*member]);
-        let end = members
-            .iter()
-            .take_while(|member| size[**member] == level)
-            .count();
-        Self {
-            members,
-            end,
-            next: 0,
-            level,
-        }
+        let end = members.iter().take_while(|member| size[**member] == level).count();
+        Self { members, end, next: 0, level }
     }
 
     fn next(&mut self, size: &[usize]) -> Option<usize> {
@@ -305,9 +260,7 @@ impl LeastLoaded {
             self.level += 1;
             self.next = 0;
             let rest = self.members[self.end..].iter();
-            self.end += rest
-                .take_while(|member| size[**member] == self.level)
-                .count();
+            self.end += rest.take_while(|member| size[**member] == self.level).count();
         }
         self.next += 1;
         self.members.get(self.next - 1).copied()
@@ -328,12 +281,7 @@ struct MostLoaded {
 impl MostLoaded {
     fn new(members: Vec<usize>, size: &[usize]) -> Self {
         let level = members.last().map_or(0, |member| size[*member]);
-        let mut most_loaded = Self {
-            start: members.len(),
-            left: 0,
-            level,
-            members,
-        };
+        let mut most_loaded = Self { start: members.len(), left: 0, level, members };
         most_loaded.widen(size);
         most_loaded
     }
@@ -360,9 +308,7 @@ impl MostLoaded {
 
     fn widen(&mut self, size: &[usize]) {
         let rest = self.members[..self.start].iter().rev();
-        self.start -= rest
-            .take_while(|member| size[**member] == self.level)
-            .count();
+        self.start -= rest.take_while(|member| size[**member] == self.level).count();
         self.left = self.members.len() - self.start;
     }
 }

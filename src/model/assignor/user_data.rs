@@ -41,10 +41,7 @@ impl Member {
         instance: Option<Arc<str>>,
         subscription: &Subscription,
     ) -> Self {
-        let user_data = subscription
-            .user_data
-            .as_deref()
-            .filter(|bytes| !bytes.is_empty());
+        let user_data = subscription.user_data.as_deref().filter(|bytes| !bytes.is_empty());
         let (owned, generation) = match (assignor, user_data) {
             // User data in neither the V0 nor the V1 format claims no partitions.
             (Assignor::Sticky, bytes) => {
@@ -53,10 +50,7 @@ impl Member {
             }
             (_, user_data) => {
                 let generation = user_data.and_then(|bytes| Reader(bytes).int32("generation").ok());
-                (
-                    subscription.owned_partitions.clone(),
-                    generation.unwrap_or(-1),
-                )
+                (subscription.owned_partitions.clone(), generation.unwrap_or(-1))
             }
         };
         let owned = owned.iter().flat_map(|(topic, partitions)| {
@@ -66,11 +60,7 @@ impl Member {
             id,
             instance,
             rack: subscription.rack_id.as_deref().map(Arc::from),
-            topics: subscription
-                .topics
-                .iter()
-                .map(|topic| Arc::from(&**topic))
-                .collect(),
+            topics: subscription.topics.iter().map(|topic| Arc::from(&**topic)).collect(),
             owned: owned.collect(),
             generation,
             subscription_generation: subscription.generation_id,

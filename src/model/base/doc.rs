@@ -9,11 +9,7 @@ pub type Doc = Box<dyn Iterator<Item = Block>>;
 
 /// One part of a document. Its texts are plain, so each renderer escapes them.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-#[serde(
-    tag = "kind",
-    rename_all = "lowercase",
-    rename_all_fields = "camelCase"
-)]
+#[serde(tag = "kind", rename_all = "lowercase", rename_all_fields = "camelCase")]
 pub enum Block {
     Title {
         text: String,
@@ -98,48 +94,30 @@ pub enum Style {
 
 impl Block {
     pub fn title(text: String, tone: impl Into<Option<Style>>) -> Self {
-        Self::Title {
-            text,
-            tone: tone.into(),
-        }
+        Self::Title { text, tone: tone.into() }
     }
 
     pub fn heading(text: String, tone: impl Into<Option<Style>>) -> Self {
-        Self::Heading {
-            text,
-            tone: tone.into(),
-        }
+        Self::Heading { text, tone: tone.into() }
     }
 
     pub fn line(text: String, tone: impl Into<Option<Style>>) -> Self {
-        Self::Line {
-            text,
-            tone: tone.into(),
-        }
+        Self::Line { text, tone: tone.into() }
     }
 
     pub fn items(texts: impl IntoIterator<Item = String>) -> Self {
-        Self::Items {
-            texts: List::from_iter(texts),
-            numbered: false,
-        }
+        Self::Items { texts: List::from_iter(texts), numbered: false }
     }
 
     pub fn numbered(texts: impl IntoIterator<Item = String>) -> Self {
-        Self::Items {
-            texts: List::from_iter(texts),
-            numbered: true,
-        }
+        Self::Items { texts: List::from_iter(texts), numbered: true }
     }
 
     pub fn table(
         columns: impl IntoIterator<Item = String>,
         rows: impl IntoIterator<Item = Vec<String>>,
     ) -> Self {
-        Self::Table {
-            columns: Vec::from_iter(columns),
-            rows: List::from_iter(rows),
-        }
+        Self::Table { columns: Vec::from_iter(columns), rows: List::from_iter(rows) }
     }
 }
 

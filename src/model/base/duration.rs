@@ -32,11 +32,7 @@ pub fn parse(text: &str) -> Option<Millis> {
     }
     let billionths: u64 = format!("{fraction:0<9.9}").parse().ok()?;
     let part = nearest(billionths * unit, 1_000_000_000);
-    whole
-        .parse::<Millis>()
-        .ok()?
-        .checked_mul(unit)?
-        .checked_add(part)
+    whole.parse::<Millis>().ok()?.checked_mul(unit)?.checked_add(part)
 }
 
 /// A length of time in whole seconds.
@@ -104,9 +100,7 @@ pub fn rounded_up(ms: Millis) -> Message {
 }
 
 fn in_unit(unit: &str, count: u64) -> Message {
-    Message::new(keys::DURATION)
-        .with("unit", unit)
-        .with("count", count)
+    Message::new(keys::DURATION).with("unit", unit).with("count", count)
 }
 
 /// The ways to write a position on a clock.
@@ -179,15 +173,9 @@ mod tests {
     #[test]
     fn lengths_round_to_the_nearest_ages_down_and_the_time_left_up() {
         let whole = |ms| [seconds(ms), seconds_passed(ms), seconds_left(ms)];
-        assert_eq!(
-            [1_499, 1_500, 2_000].map(whole),
-            [[1, 1, 2], [2, 1, 2], [2, 2, 2]]
-        );
+        assert_eq!([1_499, 1_500, 2_000].map(whole), [[1, 1, 2], [2, 1, 2], [2, 2, 2]]);
         assert_eq!([tenths(1_950), tenths_passed(1_950)], ["2.0", "1.9"]);
-        assert_eq!(
-            [0, 50, 1_250, 40_000].map(exact_seconds),
-            ["0", "0.05", "1.25", "40"]
-        );
+        assert_eq!([0, 50, 1_250, 40_000].map(exact_seconds), ["0", "0.05", "1.25", "40"]);
         assert_eq!(
             [500, 1_000, 119_000, 150_000, 2 * HOUR, 7 * DAY].map(|ms| approximate(ms).text()),
             ["1 s", "1 s", "119 s", "3 min", "2 h", "7 days"]
@@ -200,12 +188,7 @@ mod tests {
 
     #[test]
     fn clocks_show_no_time_that_has_not_come_yet() {
-        let clocks = [
-            Clock::Seconds,
-            Clock::Tenths,
-            Clock::Millis,
-            Clock::TimeOfDay,
-        ];
+        let clocks = [Clock::Seconds, Clock::Tenths, Clock::Millis, Clock::TimeOfDay];
         assert_eq!(
             clocks.map(|clock| clock.format(65_999)),
             ["1:05", "01:05.9", "01:05.999", "00:01:05"]

@@ -105,10 +105,7 @@ impl ModelError {
             Self::UnknownBroker { broker, known } => Message::new(keys::ERROR_UNKNOWN_BROKER)
                 .with("broker", broker.as_str())
                 .with("known", known.join(", "))
-                .with(
-                    "hint",
-                    names::hint(broker, known.iter().map(String::as_str)),
-                ),
+                .with("hint", names::hint(broker, known.iter().map(String::as_str))),
             Self::BrokerExists { broker } => {
                 Message::new(keys::ERROR_BROKER_EXISTS).with("broker", broker.as_str())
             }
@@ -120,14 +117,12 @@ impl ModelError {
             Self::Unserved { group } => {
                 Message::new(keys::ERROR_UNSERVED).with("group", group.as_str())
             }
-            Self::Topic {
-                topic,
-                exists: true,
-            } => Message::new(keys::ERROR_TOPIC_EXISTS).with("topic", topic.as_str()),
-            Self::Topic {
-                topic,
-                exists: false,
-            } => Message::new(keys::ERROR_TOPIC_UNKNOWN).with("topic", topic.as_str()),
+            Self::Topic { topic, exists: true } => {
+                Message::new(keys::ERROR_TOPIC_EXISTS).with("topic", topic.as_str())
+            }
+            Self::Topic { topic, exists: false } => {
+                Message::new(keys::ERROR_TOPIC_UNKNOWN).with("topic", topic.as_str())
+            }
             Self::TopicShrinks { topic, had, asked } => Message::new(keys::ERROR_TOPIC_SHRINKS)
                 .with("topic", topic.as_str())
                 .with("had", *had)
@@ -136,9 +131,9 @@ impl ModelError {
                 .with("what", *what)
                 .with("got", *got)
                 .with("limit", *limit),
-            Self::TimeInPast { now, asked } => Message::new(keys::ERROR_TIME_GOES_BACK)
-                .with("now", *now)
-                .with("asked", *asked),
+            Self::TimeInPast { now, asked } => {
+                Message::new(keys::ERROR_TIME_GOES_BACK).with("now", *now).with("asked", *asked)
+            }
             Self::BadTime { text } => {
                 Message::new(keys::ERROR_BAD_TIME).with("text", text.as_str())
             }

@@ -10,9 +10,8 @@ use twox_hash::XxHash64;
 /// Java's `String.hashCode`: signed 32 bit, over UTF-16 code units.
 #[must_use]
 pub fn java_hash_code(text: &str) -> i32 {
-    text.encode_utf16().fold(0, |hash: i32, unit| {
-        hash.wrapping_mul(31).wrapping_add(i32::from(unit))
-    })
+    text.encode_utf16()
+        .fold(0, |hash: i32, unit| hash.wrapping_mul(31).wrapping_add(i32::from(unit)))
 }
 
 /// XXH64 with seed 0.
@@ -47,11 +46,8 @@ mod tests {
     #[test]
     fn a_weight_is_the_hash_of_the_joined_bytes() {
         assert_eq!(xxh64(b""), 0xef46_db37_51d8_e999);
-        for group in [
-            "",
-            "g",
-            "a rather long group id that fills more than one block of the hash",
-        ] {
+        for group in ["", "g", "a rather long group id that fills more than one block of the hash"]
+        {
             assert_eq!(
                 rendezvous_weight(group, "kaas-0"),
                 xxh64(format!("{group}\0kaas-0").as_bytes())

@@ -17,10 +17,7 @@ pub struct List<T> {
 impl<T: 'static> List<T> {
     /// `read` gets only ranges below `len`.
     pub fn new(len: usize, read: impl Fn(Range<usize>) -> Vec<T> + 'static) -> Self {
-        Self {
-            len,
-            read: Rc::new(read),
-        }
+        Self { len, read: Rc::new(read) }
     }
 
     /// The number of elements.
@@ -45,26 +42,19 @@ impl<T: 'static> List<T> {
     /// All elements in order.
     pub fn iter(&self) -> impl Iterator<Item = T> + use<T> {
         let list = self.clone();
-        (0..self.len)
-            .step_by(BATCH)
-            .flat_map(move |start| list.slice(start..start + BATCH))
+        (0..self.len).step_by(BATCH).flat_map(move |start| list.slice(start..start + BATCH))
     }
 
     /// The first elements.
     #[must_use]
     pub fn first(&self, count: usize) -> Self {
-        Self {
-            len: self.len.min(count),
-            ..self.clone()
-        }
+        Self { len: self.len.min(count), ..self.clone() }
     }
 
     /// Converts each element when it is read.
     pub fn map<U: 'static>(&self, convert: impl Fn(T) -> U + 'static) -> List<U> {
         let read = self.read.clone();
-        List::new(self.len, move |range| {
-            read(range).into_iter().map(&convert).collect()
-        })
+        List::new(self.len, move |range| read(range).into_iter().map(&convert).collect())
     }
 
     /// The elements of all lists in order.
@@ -83,9 +73,7 @@ impl<T: 'static> List<T> {
 
 impl<T: Clone + 'static> From<Vec<T>> for List<T> {
     fn from(all: Vec<T>) -> Self {
-        Self::new(all.len(), move |range| {
-            all.get(range).unwrap_or_default().to_vec()
-        })
+        Self::new(all.len(), move |range| all.get(range).unwrap_or_default().to_vec())
     }
 }
 
@@ -103,10 +91,7 @@ impl<T: 'static> Default for List<T> {
 
 impl<T> Clone for List<T> {
     fn clone(&self) -> Self {
-        Self {
-            len: self.len,
-            read: self.read.clone(),
-        }
+        Self { len: self.len, read: self.read.clone() }
     }
 }
 
@@ -134,9 +119,7 @@ mod tests {
 
     #[test]
     fn joined_lists_are_read_across_their_ends_and_batches() {
-        let all = List::concat(Vec::from(
-            [0..700, 700..700, 700..1_201].map(List::from_iter),
-        ));
+        let all = List::concat(Vec::from([0..700, 700..700, 700..1_201].map(List::from_iter)));
         assert!(all.iter().eq(0..1_201));
         assert_eq!(all.slice(699..701), [699, 700]);
         assert_eq!(all.first(3).map(|one| one * 2).slice(1..9), [2, 4]);

@@ -27,10 +27,7 @@ impl<Key: Eq + Hash, Value> Lookup<Key, Value> {
     /// Creates an empty map with capacity for `keys` entries.
     #[must_use]
     pub fn with_capacity(keys: usize) -> Self {
-        Self(FxHashMap::with_capacity_and_hasher(
-            keys,
-            Default::default(),
-        ))
+        Self(FxHashMap::with_capacity_and_hasher(keys, Default::default()))
     }
 
     /// Returns the value for `key`.

@@ -18,9 +18,7 @@ pub fn pieces(blocks: impl Iterator<Item = Block>, level: usize) -> impl Iterato
     let shown = blocks.filter(|block| !matches!(block, Block::Gap | Block::Withheld { .. }));
     shown.enumerate().flat_map(move |(index, block)| {
         let gap = (index > 0).then(String::new);
-        gap.into_iter()
-            .chain(lines(block, level))
-            .map(|line| line + "\n")
+        gap.into_iter().chain(lines(block, level)).map(|line| line + "\n")
     })
 }
 
@@ -39,63 +37,36 @@ fn lines(block: Block, level: usize) -> Box<dyn Iterator<Item = String>> {
                 },
             ));
         }
-        Block::Step {
-            number,
-            text,
-            note,
-            groups,
-            command,
-            marks_code,
-        } => {
-            let marker = number
-                .map(|number| format!("{number}. "))
-                .unwrap_or_default();
+        Block::Step { number, text, note, groups, command, marks_code } => {
+            let marker = number.map(|number| format!("{number}. ")).unwrap_or_default();
             let mut rest = Vec::from_iter(
-                groups
-                    .chunks(NAMES_PER_ROW)
-                    .map(|names| paragraph(&names.join(", "), false)),
+                groups.chunks(NAMES_PER_ROW).map(|names| paragraph(&names.join(", "), false)),
             );
             rest.iter_mut().rev().skip(1).for_each(|row| row.push(','));
             rest.extend(note.map(|note| paragraph(&note, marks_code)));
             rest.extend(command.iter().flat_map(|command| fenced(command.lines())));
             let indent = " ".repeat(marker.len());
             let rest = rest.iter().map(|line| format!("{indent}{line}"));
-            once(marker + &paragraph(&text, marks_code))
-                .chain(rest)
-                .collect()
+            once(marker + &paragraph(&text, marks_code)).chain(rest).collect()
         }
         Block::Facts { rows } => Vec::from_iter(rows.iter().map(|row| {
             let texts = Vec::from_iter(row.texts.iter().map(|text| inline(text)));
             format!("- **{}**: {}", inline(&row.label), texts.join(" "))
         })),
         Block::Table { columns, rows } => {
-            let names = columns
-                .iter()
-                .map(|name| name.strip_prefix('>').unwrap_or(name));
-            let rules = columns.iter().map(|name| {
-                if name.starts_with('>') {
-                    "---:|"
-                } else {
-                    "---|"
-                }
-            });
+            let names = columns.iter().map(|name| name.strip_prefix('>').unwrap_or(name));
+            let rules =
+                columns.iter().map(|name| if name.starts_with('>') { "---:|" } else { "---|" });
             let head = [row(names), format!("|{}", String::from_iter(rules))];
             return Box::new(
-                head.into_iter().chain(
-                    rows.iter()
-                        .map(|cells| row(cells.iter().map(String::as_str))),
-                ),
+                head.into_iter()
+                    .chain(rows.iter().map(|cells| row(cells.iter().map(String::as_str)))),
             );
         }
         Block::Commands { lines } => fenced(lines.iter().map(String::as_str)),
         Block::Code { label, lines } => {
-            let lines = lines
-                .iter()
-                .map(|line| format!("    {}", with_escapes(line)));
-            [format!("**{}**", inline(&label)), String::new()]
-                .into_iter()
-                .chain(lines)
-                .collect()
+            let lines = lines.iter().map(|line| format!("    {}", with_escapes(line)));
+            [format!("**{}**", inline(&label)), String::new()].into_iter().chain(lines).collect()
         }
         Block::Image { text, path } => vec![format!("![{}]({path})", inline(&text))],
         Block::Link { text, url } => vec![format!("[{}](<{url}>)", inline(&text))],
@@ -132,11 +103,8 @@ fn paragraph(text: &str, marks_code: bool) -> String {
         0 => inline(part),
         _ => format!("`{}`", with_escapes(part)),
     };
-    let mut text = if has_code {
-        text.split('`').enumerate().map(part).collect()
-    } else {
-        inline(text)
-    };
+    let mut text =
+        if has_code { text.split('`').enumerate().map(part).collect() } else { inline(text) };
     let rest = text.trim_start_matches(|ch: char| ch.is_ascii_digit());
     let digits = text.len() - rest.len();
     match (digits, rest.as_bytes()) {
@@ -187,15 +155,7 @@ mod tests {
 
     #[test]
     fn only_paired_backticks_mark_code() {
-        let prose = |own: &str| {
-            text(
-                [Block::Prose {
-                    text: own.to_owned(),
-                    tone: None,
-                }],
-                1,
-            )
-        };
+        let prose = |own: &str| text([Block::Prose { text: own.to_owned(), tone: None }], 1);
         assert_eq!(
             ["set `a_b` for c_d", "`a` <b> `"].map(prose),
             ["set `a_b` for c\\_d\n", "\\`a\\` &lt;b> \\`\n"]

@@ -25,11 +25,10 @@ pub fn first_few(items: impl IntoIterator<Item = impl ToString>, max: usize) -> 
 #[must_use]
 pub fn is_file_name_of(stem: &str, name: &str) -> bool {
     let stem = stem.to_lowercase();
-    stem.split_once(&name.to_lowercase())
-        .is_some_and(|(before, after)| {
-            let is_letter = |ch: char| ch.is_ascii_alphabetic();
-            !before.ends_with(is_letter) && !after.starts_with(is_letter)
-        })
+    stem.split_once(&name.to_lowercase()).is_some_and(|(before, after)| {
+        let is_letter = |ch: char| ch.is_ascii_alphabetic();
+        !before.ends_with(is_letter) && !after.starts_with(is_letter)
+    })
 }
 
 /// The known name that `name` most likely stands for, if one is close.
@@ -77,10 +76,7 @@ pub fn shown(name: &str) -> String {
     let (head, tail) = (LONGEST * 2 / 3, LONGEST / 3);
     let start: String = chars.iter().take(head).collect();
     let end: String = chars.iter().skip(chars.len() - tail).collect();
-    format!(
-        "{start}…({} bytes in all)…{end}",
-        grouped(u64_of(name.len()))
-    )
+    format!("{start}…({} bytes in all)…{end}", grouped(u64_of(name.len())))
 }
 
 /// The whole name with blank ends and control characters made visible.
@@ -91,11 +87,7 @@ pub fn visible(name: &str) -> Cow<'_, str> {
         return Cow::Borrowed(name);
     }
     let start = name.len() - name.trim_start_matches(' ').len();
-    let end = if inner.is_empty() {
-        0
-    } else {
-        name.len() - name.trim_end_matches(' ').len()
-    };
+    let end = if inner.is_empty() { 0 } else { name.len() - name.trim_end_matches(' ').len() };
     let mut out = "␠".repeat(start);
     for c in inner.chars() {
         match needs_escaping(c) {
@@ -168,9 +160,7 @@ mod tests {
 
     #[test]
     fn numbers_in_names_sort_by_value() {
-        let sorted = [
-            "app", "app-2", "app-2-9", "app-2-10", "app-10", "app-a", "b1",
-        ];
+        let sorted = ["app", "app-2", "app-2-9", "app-2-10", "app-10", "app-a", "b1"];
         assert!(sorted.is_sorted_by_key(|name| natural_key(name)));
     }
 
@@ -181,10 +171,7 @@ mod tests {
             ("", "\"\""),
             ("   ", "␠␠␠"),
             (" a b ", "␠a b␠"),
-            (
-                "<img src=x onerror=alert(1)>",
-                "<img src=x onerror=alert(1)>",
-            ),
+            ("<img src=x onerror=alert(1)>", "<img src=x onerror=alert(1)>"),
             ("__proto__", "__proto__"),
             ("a\u{202e}b\nc", "a⟨U+202E⟩b⟨U+000A⟩c"),
             ("👩‍🚀", "👩⟨U+200D⟩🚀"),

@@ -47,11 +47,7 @@ pub(crate) struct Pattern(Regex);
 
 impl Pattern {
     fn new(translated: &str) -> Option<Self> {
-        RegexBuilder::new(translated)
-            .octal(true)
-            .build()
-            .ok()
-            .map(Self)
+        RegexBuilder::new(translated).octal(true).build().ok().map(Self)
     }
 
     pub(crate) fn is_match(&self, text: &str) -> bool {
@@ -98,9 +94,7 @@ fn translate(token: &str) -> Cow<'_, str> {
 
 fn exceeds_repetition_limit(repetition: &str) -> bool {
     let counts = repetition.split(|c: char| !c.is_ascii_digit());
-    counts
-        .filter_map(|count| count.parse::<u64>().ok())
-        .any(|count| count > 1_000)
+    counts.filter_map(|count| count.parse::<u64>().ok()).any(|count| count > 1_000)
 }
 
 static TOKEN: LazyLock<Option<Regex>> = LazyLock::new(|| {

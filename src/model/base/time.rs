@@ -23,8 +23,7 @@ impl BorshSerialize for WallTime {
 impl BorshDeserialize for WallTime {
     fn deserialize_reader<R: io::Read>(reader: &mut R) -> io::Result<Self> {
         let time = UtcDateTime::from_unix_timestamp_nanos(i128::deserialize_reader(reader)?);
-        time.map(Self)
-            .map_err(|_| io::ErrorKind::InvalidData.into())
+        time.map(Self).map_err(|_| io::ErrorKind::InvalidData.into())
     }
 }
 
@@ -101,10 +100,7 @@ impl<Timer: Clone> TimerQueue<Timer> {
     }
 
     fn insert(&mut self, deadline: Millis, timer: Arc<Timer>) -> TimerId {
-        let id = TimerId {
-            deadline,
-            created: self.created,
-        };
+        let id = TimerId { deadline, created: self.created };
         self.created += 1;
         Arc::make_mut(&mut self.due).insert(id, timer);
         id
@@ -145,10 +141,7 @@ impl<Timer: Clone> TimerQueue<Timer> {
 
 impl<Timer> Default for TimerQueue<Timer> {
     fn default() -> Self {
-        Self {
-            due: Arc::default(),
-            created: 0,
-        }
+        Self { due: Arc::default(), created: 0 }
     }
 }
 
@@ -172,16 +165,10 @@ mod tests {
 
     #[test]
     fn times_are_written_with_nine_digits() {
-        assert_eq!(
-            WallTime::default().after(1_500),
-            "2026-01-01T00:00:01.500000000Z"
-        );
+        assert_eq!(WallTime::default().after(1_500), "2026-01-01T00:00:01.500000000Z");
         let parsed = WallTime::parse("2026-09-02T09:41:07.318224518Z").map(|t| t.after(0));
         assert_eq!(parsed.as_deref(), Some("2026-09-02T09:41:07.318224518Z"));
         assert_eq!(WallTime::parse("yesterday"), None);
-        assert_eq!(
-            WallTime::default().after(u64::MAX),
-            "9999-12-31T23:59:59.999999999Z"
-        );
+        assert_eq!(WallTime::default().after(u64::MAX), "9999-12-31T23:59:59.999999999Z");
     }
 }

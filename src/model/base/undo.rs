@@ -17,10 +17,7 @@ impl<T: Clone> Default for UndoStack<T> {
 
 impl<T: Clone> UndoStack<T> {
     pub fn new() -> Self {
-        Self {
-            entries: Arc::default(),
-            cursor: 0,
-        }
+        Self { entries: Arc::default(), cursor: 0 }
     }
 
     /// All entries, including undone ones.

@@ -53,9 +53,7 @@ struct RegexCache(BTreeMap<Arc<str>, Option<Arc<Pattern>>>);
 impl RegexCache {
     fn get(&mut self, pattern: &Arc<str>) -> Option<Arc<Pattern>> {
         let entry = self.0.entry(pattern.clone());
-        entry
-            .or_insert_with(|| re2::compile(pattern).map(Arc::new))
-            .clone()
+        entry.or_insert_with(|| re2::compile(pattern).map(Arc::new)).clone()
     }
 }
 
@@ -124,12 +122,7 @@ impl Clients {
         match command {
             Command::StartAll(settings, count) => {
                 for number in 0..u64::from(*count) {
-                    self.start(
-                        &numbered(id, number),
-                        settings.numbered(number),
-                        percent,
-                        cluster,
-                    );
+                    self.start(&numbered(id, number), settings.numbered(number), percent, cluster);
                 }
             }
             Command::Start(settings) => self.start(id, settings.clone(), percent, cluster),
@@ -154,10 +147,7 @@ impl Clients {
         let former = index.and_then(|index| self.all.get(usize_of(index)));
         let known = former.map(|former| &former.consumer);
         let id = known.map_or_else(|| Arc::from(id), |known| known.id().clone());
-        let regex = settings
-            .regex
-            .as_ref()
-            .and_then(|pattern| self.regexes.get(pattern));
+        let regex = settings.regex.as_ref().and_then(|pattern| self.regexes.get(pattern));
         let mut consumer = Consumer::new(id.clone(), settings, percent, producer, known, cluster);
         consumer.set_compiled_regex(regex);
         let client = Client {
@@ -255,17 +245,14 @@ impl Clients {
     /// Removes the faults with exactly this filter. An empty filter removes all faults.
     pub fn heal(&mut self, between: &TrafficFilter) {
         let is_all = *between == TrafficFilter::default();
-        self.faults
-            .retain(|fault| !is_all && fault.between != *between);
+        self.faults.retain(|fault| !is_all && fault.between != *between);
     }
 
     /// Updates the impact statistics and the consumers' positions after topics have changed.
     pub fn update_topics(&mut self, cluster: &ClusterMetadata<'_>) {
         if self.impacts.set_topics(cluster.topics, cluster.now) {
             let has_records = |own: &Client| own.consumer.settings().produced_per_second.is_some();
-            let fetching = (0..)
-                .zip(self.all.iter())
-                .filter(|(_, own)| has_records(own));
+            let fetching = (0..).zip(self.all.iter()).filter(|(_, own)| has_records(own));
             for index in Vec::from_iter(fetching.map(|(index, _)| index)) {
                 self.act(index, cluster);
             }
@@ -282,13 +269,8 @@ impl Clients {
 
     /// Counts the deadlines that the current members have at least until `end`, if they stay.
     pub(crate) fn steady_deadlines(&self, now: Millis, end: Millis) -> u64 {
-        let intervals = self
-            .all
-            .iter()
-            .filter_map(|client| client.consumer.steady_interval(now));
-        intervals
-            .map(|interval| end.saturating_sub(now) / interval)
-            .sum()
+        let intervals = self.all.iter().filter_map(|client| client.consumer.steady_interval(now));
+        intervals.map(|interval| end.saturating_sub(now) / interval).sum()
     }
 
     /// Delivers one delayed response or runs one client that is due. Returns whether anything was
@@ -298,10 +280,7 @@ impl Clients {
             self.deliver(delivery.index, delivery.number, &delivery.response, cluster);
             return true;
         }
-        let next = self
-            .deadlines
-            .first()
-            .filter(|(due, _)| *due <= cluster.now);
+        let next = self.deadlines.first().filter(|(due, _)| *due <= cluster.now);
         let Some((_, index)) = next.copied() else {
             return false;
         };
@@ -472,13 +451,11 @@ impl Clients {
             self.impacts.record_subscription(consumer, cluster);
         }
         self.events.extend(events);
-        self.impacts
-            .record_errors(&consumer.settings().group, error_responses);
+        self.impacts.record_errors(&consumer.settings().group, error_responses);
         let state = consumer.owner_state(faults::is_cut_off(&self.faults, consumer));
         let is_new = client.recorded.replace(state) != Some(state);
         if consumer.take_position_change() || is_new {
-            self.impacts
-                .record_assignment(index, consumer, state.status, cluster);
+            self.impacts.record_assignment(index, consumer, state.status, cluster);
             self.impacts.record_positions(index, consumer, cluster.now);
         }
         let due = consumer.due(cluster.now).map(|due| due.max(cluster.now));

@@ -34,26 +34,17 @@ pub(super) fn apply(
 
 /// Whether a fault drops everything between a consumer and its coordinator.
 pub(super) fn is_cut_off(faults: &[Fault], consumer: &Consumer) -> bool {
-    faults.iter().any(
-        |Fault {
-             kind,
-             times,
-             between,
-         }| {
-            let is = |wanted: &Option<String>, own: Option<&Arc<str>>| {
-                wanted.is_none() || wanted.as_deref() == own.map(|own| &**own)
-            };
-            let drops = matches!(
-                kind,
-                NetworkFault::Cut | NetworkFault::Lost(Direction::Request)
-            );
-            drops
-                && times.is_none()
-                && between.rpc.is_none()
-                && is(&between.client, Some(consumer.id()))
-                && is(&between.broker, consumer.coordinator())
-        },
-    )
+    faults.iter().any(|Fault { kind, times, between }| {
+        let is = |wanted: &Option<String>, own: Option<&Arc<str>>| {
+            wanted.is_none() || wanted.as_deref() == own.map(|own| &**own)
+        };
+        let drops = matches!(kind, NetworkFault::Cut | NetworkFault::Lost(Direction::Request));
+        drops
+            && times.is_none()
+            && between.rpc.is_none()
+            && is(&between.client, Some(consumer.id()))
+            && is(&between.broker, consumer.coordinator())
+    })
 }
 
 pub(super) enum NetworkOutcome {

@@ -161,12 +161,9 @@ impl ImpactTracker {
             self.stats(&before.group, partition, now).end(id, now);
         }
         for partition in after.difference(&before) {
-            let is_starting = self
-                .impact(group)
-                .started_at
-                .is_some_and(|at| now <= at + START_UP_MS);
-            self.stats(group, partition, now)
-                .begin(id, now, is_starting);
+            let is_starting =
+                self.impact(group).started_at.is_some_and(|at| now <= at + START_UP_MS);
+            self.stats(group, partition, now).begin(id, now, is_starting);
         }
     }
 
@@ -177,22 +174,13 @@ impl ImpactTracker {
             let all = consumer.positions().cursors();
             all.take_while(|(_, cursor)| cursor.produced.is_some())
         };
-        let known = self
-            .cursors
-            .get(&index)
-            .into_iter()
-            .flat_map(|known| &known.cursors);
-        if known
-            .map(|(partition, cursor)| (partition, *cursor))
-            .eq(cursors())
-        {
+        let known = self.cursors.get(&index).into_iter().flat_map(|known| &known.cursors);
+        if known.map(|(partition, cursor)| (partition, *cursor)).eq(cursors()) {
             return;
         }
         let after = Arc::new(Cursors {
             group: settings.group.clone(),
-            cursors: cursors()
-                .map(|(partition, cursor)| (partition.clone(), cursor))
-                .collect(),
+            cursors: cursors().map(|(partition, cursor)| (partition.clone(), cursor)).collect(),
         });
         self.log.push(now, Entry::Reads(id.clone(), after.clone()));
         Arc::make_mut(&mut self.cursors).insert(index, after);
@@ -201,11 +189,7 @@ impl ImpactTracker {
     /// Counts the error responses that a consumer of `group` received.
     pub(super) fn record_errors(&mut self, group: &Arc<str>, refusals: Vec<ErrorResponse>) {
         for error_response in refusals {
-            *self
-                .impact(group)
-                .refusals
-                .entry(error_response)
-                .or_default() += 1;
+            *self.impact(group).refusals.entry(error_response).or_default() += 1;
         }
     }
 
@@ -223,11 +207,7 @@ impl ImpactTracker {
 
     /// Returns how many of a group's partitions have lost their owner and have no new one.
     pub(super) fn unconsumed(&self, group: &str) -> usize {
-        let all = self
-            .groups
-            .get(group)
-            .into_iter()
-            .flat_map(|impact| impact.partitions.values());
+        let all = self.groups.get(group).into_iter().flat_map(|impact| impact.partitions.values());
         all.filter(|stats| stats.owners.is_empty() && stats.last.is_some() && !stats.is_deleted)
             .count()
     }
@@ -245,9 +225,8 @@ impl ImpactTracker {
     ) -> &mut PartitionStats {
         let is_deleted = is_deleted(partition, &self.topics.counts);
         let partitions = &mut self.impact(group).partitions;
-        let stats = partitions
-            .entry(partition.clone())
-            .or_insert_with(|| PartitionStats::since(now));
+        let stats =
+            partitions.entry(partition.clone()).or_insert_with(|| PartitionStats::since(now));
         stats.is_deleted = is_deleted;
         stats
     }
@@ -261,9 +240,7 @@ impl Impact {
             .flat_map(|topic| partitions_of(topic, topics))
             .take(UNASSIGNED_TRACKED_MAX)
         {
-            self.partitions
-                .entry(partition)
-                .or_insert_with(|| PartitionStats::since(now));
+            self.partitions.entry(partition).or_insert_with(|| PartitionStats::since(now));
         }
     }
 }
@@ -286,20 +263,13 @@ impl ErrorResponse {
             (_, ErrorCode::None) => return None,
             (_, error) => error.as_str(),
         };
-        Some(Self {
-            broker: broker.clone(),
-            request,
-            error,
-        })
+        Some(Self { broker: broker.clone(), request, error })
     }
 }
 
 impl PartitionStats {
     fn since(now: Millis) -> Self {
-        Self {
-            accumulated_until: now,
-            ..Self::default()
-        }
+        Self { accumulated_until: now, ..Self::default() }
     }
 
     fn begin(&mut self, id: &Arc<str>, now: Millis, is_starting: bool) {

@@ -20,11 +20,8 @@ pub fn assignments(
     topics: &Topics,
 ) -> Result<Vec<(Arc<str>, Bytes)>, Exception> {
     // kaas lists a member once per JoinGroup request. The Java client keeps the last subscription.
-    let by_id: IndexMap<_, _, FnvBuildHasher> = joined
-        .members
-        .iter()
-        .map(|member| (&member.member_id, member))
-        .collect();
+    let by_id: IndexMap<_, _, FnvBuildHasher> =
+        joined.members.iter().map(|member| (&member.member_id, member)).collect();
     // Skip members whose metadata is not a valid subscription.
     let members = by_id.values().filter_map(|member| {
         let subscription = Subscription::decode(&member.metadata).ok()?;
@@ -33,9 +30,7 @@ pub fn assignments(
     });
     let topics = topics.iter();
     let group = Group {
-        topics: topics
-            .map(|(name, partitions)| (name.clone(), Topic::of(*partitions)))
-            .collect(),
+        topics: topics.map(|(name, partitions)| (name.clone(), Topic::of(*partitions))).collect(),
         members: members.collect(),
         generation_seen: None,
     };
@@ -48,9 +43,7 @@ pub fn assignments(
         let topics = share.topics.into_iter();
         let assignment = Assignment {
             version: 3,
-            partitions: topics
-                .map(|of| (of.topic.to_string(), of.partitions))
-                .collect(),
+            partitions: topics.map(|of| (of.topic.to_string(), of.partitions)).collect(),
             user_data: None,
         };
         (share.member_id, Arc::from(assignment.encode()))

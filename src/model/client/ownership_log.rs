@@ -170,19 +170,9 @@ mod tests {
             log.push(at, Entry::Owned("busy".into(), busy.clone()));
         }
         let cut = log.truncated_at().unwrap();
-        assert!(
-            log.entries()
-                .map(|(_, entry)| entry.weight())
-                .sum::<usize>()
-                <= WEIGHT_MAX + 200
-        );
+        assert!(log.entries().map(|(_, entry)| entry.weight()).sum::<usize>() <= WEIGHT_MAX + 200);
         let steady = (cut, Entry::Owned("steady".into(), owned(1)));
         assert!(log.entries().any(|entry| *entry == steady));
-        assert!(
-            log.entries()
-                .skip(2)
-                .map(|(at, _)| *at)
-                .eq(cut + 1..=100_000)
-        );
+        assert!(log.entries().skip(2).map(|(at, _)| *at).eq(cut + 1..=100_000));
     }
 }

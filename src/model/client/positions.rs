@@ -60,9 +60,8 @@ impl Cursor {
     pub fn at(self, now: Millis) -> i64 {
         let read = records(self.processed, now.saturating_sub(self.since));
         let fetched_at = now.saturating_sub(self.delay_ms);
-        let end = self.produced.map_or(i64::MAX, |rate| {
-            end_offset(rate, self.created_at, fetched_at)
-        });
+        let end =
+            self.produced.map_or(i64::MAX, |rate| end_offset(rate, self.created_at, fetched_at));
         self.offset.saturating_add(read).min(end.max(self.offset))
     }
 }
@@ -139,20 +138,13 @@ impl Positions {
     /// Returns the known positions at virtual time `now`.
     #[must_use]
     pub fn offsets(&self, now: Millis) -> Vec<(Partition, i64)> {
-        self.cursors()
-            .map(|(partition, cursor)| (partition.clone(), cursor.at(now)))
-            .collect()
+        self.cursors().map(|(partition, cursor)| (partition.clone(), cursor.at(now))).collect()
     }
 
     /// Returns the partitions that have a position, sorted.
     pub(super) fn cursors(&self) -> impl Iterator<Item = (&Partition, Cursor)> {
         self.held.iter().filter_map(|(partition, position)| {
-            let Position {
-                offset,
-                since,
-                created_at,
-                is_revoking,
-            } = (*position)?;
+            let Position { offset, since, created_at, is_revoking } = (*position)?;
             let cursor = Cursor {
                 offset,
                 since,
@@ -183,12 +175,7 @@ impl Positions {
                 .unwrap_or(partition)
                 .topic
                 .clone();
-            self.held_mut()
-                .entry(Partition {
-                    topic,
-                    ..*partition
-                })
-                .or_insert(None);
+            self.held_mut().entry(Partition { topic, ..*partition }).or_insert(None);
         }
         revoked
     }
@@ -221,16 +208,12 @@ impl Positions {
         let mut missing = Vec::new();
         for topic in topics {
             for fetched in &topic.partitions {
-                let partition = Partition {
-                    topic: topic.name.clone(),
-                    partition: fetched.partition_index,
-                };
+                let partition =
+                    Partition { topic: topic.name.clone(), partition: fetched.partition_index };
                 let Some(created_at) = self.created_at(&partition) else {
                     continue;
                 };
-                let end = self
-                    .produced_per_second
-                    .map(|rate| end_offset(rate, created_at, now));
+                let end = self.produced_per_second.map(|rate| end_offset(rate, created_at, now));
                 let reset = match self.auto_offset_reset {
                     OffsetReset::Earliest => Some(0),
                     OffsetReset::Latest => Some(end.unwrap_or_default()),
@@ -292,25 +275,19 @@ impl Positions {
 
     /// Returns whether the consumer fetches from any partition, or will once it has a position.
     pub(super) fn is_fetching(&self) -> bool {
-        self.held
-            .values()
-            .any(|position| position.is_none_or(|own| !own.is_revoking))
+        self.held.values().any(|position| position.is_none_or(|own| !own.is_revoking))
     }
 
     /// Returns whether a poll would return records.
     pub(super) fn has_records(&self) -> bool {
-        self.cursors()
-            .any(|(_, cursor)| cursor.processed > 0 && cursor.produced != Some(0))
+        self.cursors().any(|(_, cursor)| cursor.processed > 0 && cursor.produced != Some(0))
     }
 
     /// Returns the owned partitions in the form used by a subscription.
     pub(super) fn by_topic(&self) -> Partitions {
         let mut topics = Partitions::new();
         for Partition { topic, partition } in self.held.keys() {
-            topics
-                .entry(topic.to_string())
-                .or_default()
-                .push(*partition);
+            topics.entry(topic.to_string()).or_default().push(*partition);
         }
         topics
     }

@@ -152,9 +152,7 @@ impl Assignment {
             brokers: fields.list("brokers", BrokerRow::of)?,
             partitions: fields.list("partitions", PartitionEntry::of)?,
             consumer_groups: fields
-                .optional("consumerGroups", |rows, path| {
-                    json::list(rows, path, GroupEntry::of)
-                })?
+                .optional("consumerGroups", |rows, path| json::list(rows, path, GroupEntry::of))?
                 .unwrap_or_default(),
             extra: std::mem::take(&mut fields.extra),
         })
@@ -165,9 +163,7 @@ impl Assignment {
         &'a self,
         group_id: &'a str,
     ) -> impl DoubleEndedIterator<Item = &'a GroupEntry> {
-        self.consumer_groups
-            .iter()
-            .filter(move |entry| *entry.group_id == *group_id)
+        self.consumer_groups.iter().filter(move |entry| *entry.group_id == *group_id)
     }
 
     /// JSON as kaas writes it: no white space, fields in schema order, `consumerGroups` left out
@@ -192,16 +188,11 @@ impl Assignment {
             member("generatedAt", Json::string(&self.generated_at)),
             member("controller", Json::string(&self.controller)),
             member("brokers", list(&self.brokers, BrokerRow::to_json)),
-            member(
-                "partitions",
-                list(&self.partitions, PartitionEntry::to_json),
-            ),
+            member("partitions", list(&self.partitions, PartitionEntry::to_json)),
         ];
         if !self.consumer_groups.is_empty() {
-            members.push(member(
-                "consumerGroups",
-                list(&self.consumer_groups, GroupEntry::to_json),
-            ));
+            members
+                .push(member("consumerGroups", list(&self.consumer_groups, GroupEntry::to_json)));
         }
         members.extend(self.extra.iter().cloned());
         Json::object(members)
@@ -222,25 +213,13 @@ impl Assignment {
         };
         add(&root, &self.extra, &ASSIGNMENT_FIELDS);
         for (index, row) in self.brokers.iter().enumerate() {
-            add(
-                &root.member("brokers").element(index),
-                &row.extra,
-                &BROKER_FIELDS,
-            );
+            add(&root.member("brokers").element(index), &row.extra, &BROKER_FIELDS);
         }
         for (index, row) in self.partitions.iter().enumerate() {
-            add(
-                &root.member("partitions").element(index),
-                &row.extra,
-                &PARTITION_FIELDS,
-            );
+            add(&root.member("partitions").element(index), &row.extra, &PARTITION_FIELDS);
         }
         for (index, row) in self.consumer_groups.iter().enumerate() {
-            add(
-                &root.member("consumerGroups").element(index),
-                &row.extra,
-                &GROUP_FIELDS,
-            );
+            add(&root.member("consumerGroups").element(index), &row.extra, &GROUP_FIELDS);
         }
         found
     }
@@ -317,18 +296,14 @@ impl Health {
     /// The inverse of [`Self::as_str`].
     #[must_use]
     pub fn from_word(word: &str) -> Option<Self> {
-        [Self::Alive, Self::Draining, Self::Dead]
-            .into_iter()
-            .find(|health| health.as_str() == word)
+        [Self::Alive, Self::Draining, Self::Dead].into_iter().find(|health| health.as_str() == word)
     }
 
     fn of(json: &Json, path: &Path) -> Result<Self, JsonError> {
-        json::variant(json)
-            .and_then(Self::from_word)
-            .ok_or_else(|| {
-                let message = Message::new(keys::JSON_HEALTH_UNKNOWN).with("found", json.excerpt());
-                json.error(path, message)
-            })
+        json::variant(json).and_then(Self::from_word).ok_or_else(|| {
+            let message = Message::new(keys::JSON_HEALTH_UNKNOWN).with("found", json.excerpt());
+            json.error(path, message)
+        })
     }
 }
 
@@ -369,8 +344,5 @@ fn meant_field(guess: &str, known: &[&'static str]) -> Option<&'static str> {
         "version" => &["assignmentVersion"],
         _ => &[],
     };
-    known
-        .iter()
-        .copied()
-        .find(|field| candidates.contains(field))
+    known.iter().copied().find(|field| candidates.contains(field))
 }

@@ -114,10 +114,7 @@ pub enum Command {
     Restart { broker: String },
     /// Restarts the broker with setting overrides, keyed as in a scenario's `config`.
     #[serde(rename = "restart")]
-    Reconfigure {
-        broker: String,
-        config: Vec<(String, u64)>,
-    },
+    Reconfigure { broker: String, config: Vec<(String, u64)> },
     /// Announces the broker's shutdown. The broker keeps serving requests.
     Drain { broker: String },
     /// Closes the broker's heartbeat stream to the controller.
@@ -138,10 +135,7 @@ pub enum Command {
     /// Stops and deregisters the broker.
     Remove { broker: String },
     /// Omits the given groups, or all groups, from the broker's status reports.
-    Quiet {
-        broker: String,
-        groups: Option<Vec<String>>,
-    },
+    Quiet { broker: String, groups: Option<Vec<String>> },
     /// Restores the broker's complete status reports.
     Report { broker: String },
     /// Makes the controller compute and write a new assignment.
@@ -149,10 +143,7 @@ pub enum Command {
     /// Makes the given brokers, or all running ones, read `assignment.json`.
     Apply { broker: Option<Vec<String>> },
     /// Kills the controller and gives the lease to another broker.
-    CrashController {
-        to: Option<String>,
-        apply: Option<Apply>,
-    },
+    CrashController { to: Option<String>, apply: Option<Apply> },
     /// Moves the controller lease without stopping a broker.
     MoveController { to: String, apply: Option<Apply> },
     /// Overwrites `assignment.json` without updating the controller's in-memory copy.
@@ -167,16 +158,9 @@ pub enum Command {
     RemoveFile { path: String },
     /// Makes writes to a path or `dir/*` fail, optionally for one broker or a limited number of
     /// times.
-    WriteFails {
-        path: String,
-        broker: Option<String>,
-        times: Option<u32>,
-    },
+    WriteFails { path: String, broker: Option<String>, times: Option<u32> },
     /// Clears a write fault.
-    WriteWorks {
-        path: String,
-        broker: Option<String>,
-    },
+    WriteWorks { path: String, broker: Option<String> },
     /// Ends the broker's bootstrap mode and makes it read `assignment.json`.
     HotSwap { broker: String },
     /// Elects the first controller of a bootstrapping cluster.
@@ -192,10 +176,7 @@ pub enum Command {
     /// Creates the group in memory as a first JoinGroup would, but Empty and without members.
     ///
     /// `broker` defaults to the group's coordinator.
-    Touch {
-        group: String,
-        broker: Option<String>,
-    },
+    Touch { group: String, broker: Option<String> },
     /// Makes all running brokers load `assignment.json` without sweeping. In kaas this state lasts
     /// microseconds.
     Read,
@@ -207,10 +188,7 @@ pub enum Command {
     RemoveGroups { groups: Vec<String> },
     /// Writes the next version of `assignment.json` with the groups pinned to `broker`, or unpinned.
     /// Includes [`Command::ReloadController`].
-    Pin {
-        groups: Vec<String>,
-        broker: Option<String>,
-    },
+    Pin { groups: Vec<String>, broker: Option<String> },
     /// Makes the controller continue from `assignment.json`. kaas does so only when a controller
     /// starts; otherwise its next recompute overwrites a hand-edited file.
     ReloadController,

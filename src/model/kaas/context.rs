@@ -97,10 +97,7 @@ impl HandlerContext<'_> {
 
     /// Schedules a timer to fire in `after` ms.
     pub(crate) fn schedule(&mut self, after: u32, kind: TimerKind) -> TimerId {
-        let timer = BrokerTimer {
-            broker: self.broker.clone(),
-            kind,
-        };
+        let timer = BrokerTimer { broker: self.broker.clone(), kind };
         self.out.timers.set(self.now + u64::from(after), timer)
     }
 
@@ -181,8 +178,7 @@ impl GroupContext<'_, '_> {
         rule: &'static RuleRef,
         inputs: Vec<(&'static str, Arg)>,
     ) {
-        self.context
-            .respond(to, Some(self.id), response, rule, inputs);
+        self.context.respond(to, Some(self.id), response, rule, inputs);
     }
 
     /// Changes the group state and emits the event. All transitions go through here, and are among [`State::MOVES`].

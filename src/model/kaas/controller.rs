@@ -243,11 +243,7 @@ impl<'a> ControllerView<'a> {
     }
 
     fn drains(&self, broker: &Broker) -> bool {
-        if self.reports_are_fresh {
-            broker.draining
-        } else {
-            broker.reported_draining
-        }
+        if self.reports_are_fresh { broker.draining } else { broker.reported_draining }
     }
 
     fn controls(&self, broker: &Broker) -> bool {
@@ -255,9 +251,7 @@ impl<'a> ControllerView<'a> {
     }
 
     fn reaches_controller(&self) -> impl Iterator<Item = &'a Broker> {
-        self.brokers
-            .values()
-            .filter(|broker| broker.reaches_controller())
+        self.brokers.values().filter(|broker| broker.reaches_controller())
     }
 
     fn ids(&self, which: impl Fn(&Broker) -> bool) -> BTreeSet<Arc<str>> {
@@ -273,18 +267,15 @@ impl Decision {
         let name = |name: &Option<Arc<str>>| name.clone().unwrap_or_else(|| Arc::from(""));
         match self.decision {
             DecisionKind::Kept | DecisionKind::CarriedOver => None,
-            DecisionKind::Minted => Some(EventKind::EntryMinted {
-                to: name(&self.to),
-                epoch: self.epoch.unwrap_or(1),
-            }),
+            DecisionKind::Minted => {
+                Some(EventKind::EntryMinted { to: name(&self.to), epoch: self.epoch.unwrap_or(1) })
+            }
             DecisionKind::RePicked => Some(EventKind::EntryRepicked {
                 from: name(&self.from),
                 to: name(&self.to),
                 epoch: self.epoch.unwrap_or(1),
             }),
-            DecisionKind::Retired => Some(EventKind::EntryRetired {
-                from: name(&self.from),
-            }),
+            DecisionKind::Retired => Some(EventKind::EntryRetired { from: name(&self.from) }),
         }
     }
 }
@@ -345,18 +336,12 @@ fn decide(
     }
     let alive = health == Some(Health::Alive);
     match (alive, reported) {
-        (true, true) => decided(
-            DecisionKind::Kept,
-            from.clone(),
-            Some(entry.epoch),
-            RuleId::RetireEntry,
-        ),
-        (true, false) if rules.retire_entry == RetireEntry::BrokerGone => decided(
-            DecisionKind::CarriedOver,
-            from.clone(),
-            Some(entry.epoch),
-            RuleId::RetireEntry,
-        ),
+        (true, true) => {
+            decided(DecisionKind::Kept, from.clone(), Some(entry.epoch), RuleId::RetireEntry)
+        }
+        (true, false) if rules.retire_entry == RetireEntry::BrokerGone => {
+            decided(DecisionKind::CarriedOver, from.clone(), Some(entry.epoch), RuleId::RetireEntry)
+        }
         (false, _) if reported || rules.failover_pin == FailoverPin::Fallback => {
             // Release builds of kaas wrap on overflow. Only an edited file reaches `u32::MAX`.
             let epoch = entry.epoch.wrapping_add(1);
@@ -383,10 +368,7 @@ impl<'a> BrokerSelector<'a> {
     fn new(rows: &'a [BrokerRow], design: Rules) -> Self {
         Self {
             rows,
-            health: rows
-                .iter()
-                .map(|row| (row.id.as_str(), row.health))
-                .collect(),
+            health: rows.iter().map(|row| (row.id.as_str(), row.health)).collect(),
             brokers: Brokers::of(rows, design.divisor),
             design,
         }
@@ -404,8 +386,6 @@ impl<'a> BrokerSelector<'a> {
             }
             FirstEntry::Rendezvous => self.brokers.rendezvous(group),
         };
-        index
-            .and_then(|index| self.brokers.id(index))
-            .map_or_else(|| Arc::from(""), Arc::from)
+        index.and_then(|index| self.brokers.id(index)).map_or_else(|| Arc::from(""), Arc::from)
     }
 }

@@ -239,23 +239,14 @@ impl Broker {
     /// Returns the groups visible to ListGroups: those in memory that pass the read filter.
     pub fn list(&self, filter: ReadFilter) -> Vec<Arc<str>> {
         let shown = self.resident.keys();
-        shown
-            .filter(|group| filter == ReadFilter::Off || self.accepts(group))
-            .cloned()
-            .collect()
+        shown.filter(|group| filter == ReadFilter::Off || self.accepts(group)).cloned().collect()
     }
 
     /// Returns the groups for a status report: those in memory that the broker coordinates and does
     /// not omit.
     pub fn report(&self) -> BTreeSet<Arc<str>> {
-        let included = self
-            .resident
-            .keys()
-            .filter(|group| self.report_filter.includes(group));
-        included
-            .filter(|group| self.accepts(group))
-            .cloned()
-            .collect()
+        let included = self.resident.keys().filter(|group| self.report_filter.includes(group));
+        included.filter(|group| self.accepts(group)).cloned().collect()
     }
 
     /// Delivers a status report to the controller.

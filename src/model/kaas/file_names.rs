@@ -47,11 +47,9 @@ impl Version {
             .into_iter()
             .rev()
             .filter(|(_, escape)| self.behaviour().escapes_file_names && stem.contains(escape));
-        Some(
-            escapes.fold(stem.into(), |id: Cow<'_, str>, (plain, escape)| {
-                id.replace(escape, &plain.to_string()).into()
-            }),
-        )
+        Some(escapes.fold(stem.into(), |id: Cow<'_, str>, (plain, escape)| {
+            id.replace(escape, &plain.to_string()).into()
+        }))
     }
 }
 
@@ -72,8 +70,7 @@ impl Event {
 /// Like kaas' directory scan, it accepts names ending in `.json` and ignores subdirectories.
 fn offsets_stem(path: &str) -> Option<&str> {
     let name = path.strip_prefix(OFFSETS)?.strip_prefix('/')?;
-    name.strip_suffix(".json")
-        .filter(|stem| !stem.contains('/'))
+    name.strip_suffix(".json").filter(|stem| !stem.contains('/'))
 }
 
 #[cfg(test)]

@@ -143,8 +143,7 @@ impl Files {
     }
 
     pub(crate) fn clear_write_fault(&mut self, path: &str, broker: Option<&str>) {
-        self.write_faults
-            .retain(|fault| *fault.path != *path || fault.broker.as_deref() != broker);
+        self.write_faults.retain(|fault| *fault.path != *path || fault.broker.as_deref() != broker);
     }
 
     pub(crate) fn clear_write_faults(&mut self) {
@@ -153,9 +152,7 @@ impl Files {
 
     /// Returns the groups that have an offsets file.
     pub(crate) fn offsets_groups(&self) -> impl Iterator<Item = Arc<str>> {
-        self.paths()
-            .filter_map(|path| self.version.offsets_group(path))
-            .map(Arc::from)
+        self.paths().filter_map(|path| self.version.offsets_group(path)).map(Arc::from)
     }
 
     /// Returns the paths of the transaction slot files.
@@ -176,8 +173,7 @@ impl Files {
             return Vec::new();
         }
         let is_marker = |path: &&Arc<str>| {
-            path.strip_prefix(&*directory)
-                .is_some_and(|name| name.starts_with('/'))
+            path.strip_prefix(&*directory).is_some_and(|name| name.starts_with('/'))
         };
         self.paths().filter(is_marker).cloned().collect()
     }
@@ -199,10 +195,7 @@ impl Files {
             return Some([OFFSETS, "/", name, ".json"].concat());
         }
         let mut path = vec![OFFSETS];
-        for directory in directories
-            .split('/')
-            .filter(|part| !part.is_empty() && *part != ".")
-        {
+        for directory in directories.split('/').filter(|part| !part.is_empty() && *part != ".") {
             if directory == ".." {
                 path.pop()?;
             } else {
@@ -249,13 +242,8 @@ fn matches_path(pattern: &str, path: &str) -> bool {
     }
 }
 
-const DIRECTORIES: [&str; 5] = [
-    OFFSETS,
-    "txn_state",
-    "producer_ids",
-    "producer_fences",
-    "marker_queue",
-];
+const DIRECTORIES: [&str; 5] =
+    [OFFSETS, "txn_state", "producer_ids", "producer_fences", "marker_queue"];
 
 #[cfg(test)]
 mod tests {
@@ -282,10 +270,7 @@ mod tests {
             ("../../../passwd", None),
             ("/tmp/x", None),
             ("a\0b", None),
-            (
-                &longest,
-                Some(&*format!("__consumer_offsets/{longest}.json")),
-            ),
+            (&longest, Some(&*format!("__consumer_offsets/{longest}.json"))),
             (&format!("{longest}x"), None),
         ];
         for (group, path) in cases {

@@ -116,10 +116,8 @@ impl Group {
     /// Returns the API of each member's deferred request. A JoinGroup hides a SyncGroup.
     pub(crate) fn pending_requests(&self) -> BTreeMap<&str, ApiKey> {
         let mut pending = BTreeMap::new();
-        for (requests, api) in [
-            (&self.syncs, ApiKey::SyncGroup),
-            (&self.joins, ApiKey::JoinGroup),
-        ] {
+        for (requests, api) in [(&self.syncs, ApiKey::SyncGroup), (&self.joins, ApiKey::JoinGroup)]
+        {
             pending.extend(requests.iter().map(|request| (&*request.member, api)));
         }
         pending
@@ -127,10 +125,7 @@ impl Group {
 
     /// Returns the longest rebalance timeout of any member.
     pub(crate) fn rebalance_timeout_ms(&self) -> u32 {
-        let timeouts = self
-            .members
-            .values()
-            .map(|member| member.rebalance_timeout_ms);
+        let timeouts = self.members.values().map(|member| member.rebalance_timeout_ms);
         timeouts.max().unwrap_or_default()
     }
 
@@ -151,22 +146,15 @@ impl Group {
             waiting.iter().all(lists)
         };
         let mut names = leader.protocols.iter().map(|own| &own.name);
-        names
-            .find(|name| is_common(name))
-            .cloned()
-            .unwrap_or_default()
+        names.find(|name| is_common(name)).cloned().unwrap_or_default()
     }
 
     /// Builds the member list of the leader's JoinGroup response, one item per pending request.
     pub(crate) fn leader_member_list(&self) -> Vec<JoinedMember> {
         let waiting = self.joins.iter().map(|join| {
             let member = self.members.get(&join.member);
-            let own = member.and_then(|member| {
-                member
-                    .protocols
-                    .iter()
-                    .find(|own| own.name == self.protocol)
-            });
+            let own = member
+                .and_then(|member| member.protocols.iter().find(|own| own.name == self.protocol));
             JoinedMember {
                 member_id: join.member.clone(),
                 group_instance_id: member.and_then(|member| member.instance.clone()),

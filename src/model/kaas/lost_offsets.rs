@@ -57,22 +57,12 @@ impl LostOffsets {
             if overwrites.len() >= OVERWRITES_MAX {
                 overwrites.drain(..OVERWRITES_MAX / 2);
             }
-            overwrites.push(Overwrite {
-                at,
-                group,
-                key,
-                left,
-            });
+            overwrites.push(Overwrite { at, group, key, left });
         }
-        let losses = Arc::make_mut(&mut self.current)
-            .entry(group.clone())
-            .or_default();
+        let losses = Arc::make_mut(&mut self.current).entry(group.clone()).or_default();
         losses.retain(|key, loss| loss.is_fetched || !requested.contains(key));
         let is_fetched = false;
-        losses.extend(
-            lost.into_iter()
-                .map(|(key, _)| (key, Loss { at, is_fetched })),
-        );
+        losses.extend(lost.into_iter().map(|(key, _)| (key, Loss { at, is_fetched })));
         if losses.is_empty() {
             self.remove_group(group);
         }

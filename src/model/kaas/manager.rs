@@ -60,10 +60,8 @@ impl Broker {
         }
         let mut groups = Vec::from_iter(self.resident.keys().cloned());
         groups.extend(context.env.files.offsets_groups());
-        let groups: BTreeSet<Arc<str>> = groups
-            .into_iter()
-            .filter(|group| self.accepts(group))
-            .collect();
+        let groups: BTreeSet<Arc<str>> =
+            groups.into_iter().filter(|group| self.accepts(group)).collect();
         for group in groups {
             self.offsets.purge(context, &group, topic, fence);
         }

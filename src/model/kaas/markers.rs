@@ -64,21 +64,13 @@ impl Broker {
                 own.topic == row.topic && own.partitions.contains(&row.partition)
             };
             if marker.partitions.iter().any(has_row) {
-                let partition = TopicPartitions {
-                    topic: row.topic.clone(),
-                    partitions: vec![row.partition],
-                };
-                leaders
-                    .entry(row.broker.as_str())
-                    .or_default()
-                    .push(partition);
+                let partition =
+                    TopicPartitions { topic: row.topic.clone(), partitions: vec![row.partition] };
+                leaders.entry(row.broker.as_str()).or_default().push(partition);
             }
         }
         leaders.into_iter().map(|(leader, partitions)| {
-            let own = Marker {
-                partitions,
-                ..marker.clone()
-            };
+            let own = Marker { partitions, ..marker.clone() };
             (leader, own.to_text().into())
         })
     }

@@ -27,11 +27,7 @@ impl GroupContext<'_, '_> {
     /// Removes a member whose session has timed out.
     pub(crate) fn expire_session(&mut self, member: &Arc<str>) {
         let waits = self.group.joins.iter().any(|join| join.member == *member);
-        let rule = if waits {
-            rules::SESSION_WHILE_WAITING
-        } else {
-            rules::SESSION_TIMEOUT
-        };
+        let rule = if waits { rules::SESSION_WHILE_WAITING } else { rules::SESSION_TIMEOUT };
         self.remove(member, rule);
     }
 
@@ -45,14 +41,7 @@ impl GroupContext<'_, '_> {
         let has_pending_syncs =
             self.group.state == State::CompletingRebalance && !self.group.syncs.is_empty();
         let gone = EventKind::MemberRemoved { member: id.clone() };
-        self.emit(
-            gone,
-            if has_pending_syncs {
-                rules::FOLLOWERS_WAIT
-            } else {
-                rule
-            },
-        );
+        self.emit(gone, if has_pending_syncs { rules::FOLLOWERS_WAIT } else { rule });
         let waiting = self.group.joins.iter().position(|join| join.member == *id);
         if let Some(index) = waiting {
             let waiting = self.group.joins.remove(index);

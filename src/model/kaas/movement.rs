@@ -55,10 +55,7 @@ pub fn moves<'a>(
     after: Option<&View>,
     groups: impl IntoIterator<Item = &'a Arc<str>>,
 ) -> Vec<Move> {
-    groups
-        .into_iter()
-        .filter_map(|group| moved(before, after, group))
-        .collect()
+    groups.into_iter().filter_map(|group| moved(before, after, group)).collect()
 }
 
 /// A group whose coordinator has changed.
@@ -110,14 +107,8 @@ pub fn moved(before: Option<&View>, after: Option<&View>, group: &Arc<str>) -> O
     let (old, new) = (owner(before, group), owner(after, group));
     let (reason, rule) = match (before, after) {
         (Some(before), Some(after)) => move_reason(before, after, group, old, new),
-        (None, _) => (
-            Message::new(keys::MOVE_ASSIGNMENT_READABLE),
-            RuleId::Acceptance,
-        ),
-        (_, None) => (
-            Message::new(keys::MOVE_ASSIGNMENT_UNREADABLE),
-            RuleId::Acceptance,
-        ),
+        (None, _) => (Message::new(keys::MOVE_ASSIGNMENT_READABLE), RuleId::Acceptance),
+        (_, None) => (Message::new(keys::MOVE_ASSIGNMENT_UNREADABLE), RuleId::Acceptance),
     };
     Some(Move {
         group_id: group.clone(),
@@ -131,11 +122,7 @@ pub fn moved(before: Option<&View>, after: Option<&View>, group: &Arc<str>) -> O
 }
 
 fn owner<'a>(view: Option<&'a View>, group: &str) -> Ownership<'a> {
-    let unowned = Ownership {
-        broker: None,
-        tier: Tier::None,
-        hash_broker: None,
-    };
+    let unowned = Ownership { broker: None, tier: Tier::None, hash_broker: None };
     view.map_or(unowned, |view| view.owner(group))
 }
 
@@ -170,9 +157,7 @@ fn move_reason(
                 hash_reason(before, after, group)
             }
             None => (
-                Message::new(keys::MOVE_ENTRY_CHANGED)
-                    .with("from", from)
-                    .with("to", to),
+                Message::new(keys::MOVE_ENTRY_CHANGED).with("from", from).with("to", to),
                 RuleId::ExplicitEntryWins,
             ),
         },
@@ -208,10 +193,9 @@ fn unowned_reason(old: Ownership<'_>, new: Ownership<'_>) -> Option<(Message, Ru
         (None, Some(_)) if old.hash_broker.is_some() && new.tier == Tier::Hash => {
             because(keys::MOVE_HASH_ASKED, RuleId::OwnershipCheck)
         }
-        (None, Some(to)) if old.hash_broker.is_some() && new.agrees() => Some((
-            Message::new(keys::MOVE_ENTRY_NEW).with("to", to),
-            RuleId::FirstEntry,
-        )),
+        (None, Some(to)) if old.hash_broker.is_some() && new.agrees() => {
+            Some((Message::new(keys::MOVE_ENTRY_NEW).with("to", to), RuleId::FirstEntry))
+        }
         _ => None,
     }
 }
@@ -223,10 +207,7 @@ fn retired_entry_message(key: Key, view: &View, group: &str, broker: &str, state
         .with("broker", broker)
         .with("state", state)
         .with("slot", slot)
-        .with(
-            "health",
-            self::unavailability(view, preferred).unwrap_or("alive"),
-        )
+        .with("health", self::unavailability(view, preferred).unwrap_or("alive"))
         .with("alive", alive(view))
 }
 
@@ -254,9 +235,7 @@ fn hash_reason(before: &View, after: &View, group: &str) -> (Message, RuleId) {
     }
     let (slot, home) = preferred(after, group);
     let Some(home_state) = unavailability(after, home) else {
-        let message = Message::new(keys::MOVE_HOME_BACK)
-            .with("broker", home)
-            .with("slot", slot);
+        let message = Message::new(keys::MOVE_HOME_BACK).with("broker", home).with("slot", slot);
         return (message, RuleId::Divisor);
     };
     let from = before.hash_answer(group).unwrap_or_default();
@@ -314,16 +293,10 @@ mod tests {
         let groups = [Arc::from("search")];
         let reasons = |after: &View| {
             let moves = moves(Some(&unowned), Some(after), &groups);
-            moves
-                .iter()
-                .map(|moved| moved.reason.text())
-                .collect::<Vec<_>>()
+            moves.iter().map(|moved| moved.reason.text()).collect::<Vec<_>>()
         };
         // "search" is at home in slot 1.
-        assert_eq!(
-            reasons(&view(&[Alive, Dead, Dead], None)),
-            ["No broker was alive; now 1 is."]
-        );
+        assert_eq!(reasons(&view(&[Alive, Dead, Dead], None)), ["No broker was alive; now 1 is."]);
         assert_eq!(
             reasons(&view(&[Alive, Dead, Dead], Some("kaas-2"))),
             ["The group is newly pinned to kaas-2, although the hash selects kaas-0."]
@@ -331,13 +304,7 @@ mod tests {
     }
 
     /// Health and entry before, health and entry after, and the reason.
-    type Case<'c> = (
-        &'c [Health],
-        Option<&'c str>,
-        &'c [Health],
-        Option<&'c str>,
-        &'c str,
-    );
+    type Case<'c> = (&'c [Health], Option<&'c str>, &'c [Health], Option<&'c str>, &'c str);
 
     #[test]
     fn reasons_describe_entry_and_fallback() {
@@ -400,13 +367,7 @@ mod tests {
                 None,
                 "Its fallback broker, kaas-2, is dead; another one takes over.",
             ),
-            (
-                &[Alive, Alive],
-                None,
-                &[Dead, Dead],
-                None,
-                "No broker is alive.",
-            ),
+            (&[Alive, Alive], None, &[Dead, Dead], None, "No broker is alive."),
         ];
         for (before, entry_before, after, entry_after, expected) in cases {
             let (before, after) = (view(before, entry_before), view(after, entry_after));
@@ -418,10 +379,8 @@ mod tests {
 
     #[test]
     fn explicit_only_moves_cite_the_ownership_check() {
-        let rules = Rules {
-            ownership_check: OwnershipCheck::ExplicitEverywhere,
-            ..Rules::default()
-        };
+        let rules =
+            Rules { ownership_check: OwnershipCheck::ExplicitEverywhere, ..Rules::default() };
         let real = view(&[Health::Alive; 3], None);
         let wrong = View::new(real.assignment().clone(), &rules);
         let reason = |before, after| {
@@ -443,10 +402,7 @@ mod tests {
     #[test]
     fn moves_caused_by_the_divisor_cite_it() {
         use Health::{Alive, Dead};
-        let counted = Rules {
-            divisor: Divisor::AliveCount,
-            ..Rules::default()
-        };
+        let counted = Rules { divisor: Divisor::AliveCount, ..Rules::default() };
         // Slot 3 of 5 is kaas-3; among four alive ones 2,150,836,393 mod 4 is 1.
         let health = [Alive, Alive, Alive, Alive, Dead];
         let before = view(&health, Some("kaas-3"));

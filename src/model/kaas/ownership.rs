@@ -162,10 +162,7 @@ impl View {
             let brokers = entries.iter().map(|entry| entry.broker.clone());
             BTreeMap::from_iter(grouped(brokers.zip(0..)))
         });
-        pins.get(broker)
-            .into_iter()
-            .flatten()
-            .filter_map(|index| entries.get(*index))
+        pins.get(broker).into_iter().flatten().filter_map(|index| entries.get(*index))
     }
 
     /// Looks up the group's coordinator.
@@ -181,22 +178,13 @@ impl View {
         let hash_broker = route.coordinator.and_then(|index| self.brokers.id(index));
         let entry = self.entry_of(group);
         let (broker, tier) = self.resolve(entry, || hash_broker);
-        GroupPlacement {
-            owner: Ownership {
-                broker,
-                tier,
-                hash_broker,
-            },
-            slot: route.slot,
-            entry,
-        }
+        GroupPlacement { owner: Ownership { broker, tier, hash_broker }, slot: route.slot, entry }
     }
 
     /// Returns only the broker of [`View::owner`]. Skips hashing for a pinned group.
     #[must_use]
     pub fn coordinator(&self, group: &str) -> Option<&str> {
-        self.resolve(self.entry_of(group), || self.hash_answer(group))
-            .0
+        self.resolve(self.entry_of(group), || self.hash_answer(group)).0
     }
 
     /// Returns the entry's broker, or else the result of hash placement, with the tier used.
@@ -255,11 +243,7 @@ impl View {
 
 impl<'a> Ownership<'a> {
     fn by_hash(broker: Option<&'a str>) -> Self {
-        Self {
-            broker,
-            tier: Tier::of_hash(broker),
-            hash_broker: broker,
-        }
+        Self { broker, tier: Tier::of_hash(broker), hash_broker: broker }
     }
 
     /// Returns whether hash placement selects the same broker, so that removing the entry would not

@@ -106,17 +106,8 @@ impl Placement {
         if hashes.len() > usize_of(KEYS_MAX) {
             return Err(PlacementError::TooMany);
         }
-        let pinned_brokers = entries
-            .pinned_brokers
-            .iter()
-            .map(|&id| id.to_owned())
-            .collect();
-        Ok(Self {
-            hashes,
-            buckets,
-            pinned_brokers,
-            slots,
-        })
+        let pinned_brokers = entries.pinned_brokers.iter().map(|&id| id.to_owned()).collect();
+        Ok(Self { hashes, buckets, pinned_brokers, slots })
     }
 
     /// Loads ids from UTF-8 text in which a line feed ends each id, as [`lines`] reads it.
@@ -141,12 +132,7 @@ impl Placement {
         }
         let (slots, divisor) = (brokers.slots(), divisor(brokers.slots()));
         let buckets = hashes.iter().map(|&hash| hash % divisor).collect();
-        Ok(Self {
-            hashes,
-            buckets,
-            pinned_brokers: Vec::new(),
-            slots,
-        })
+        Ok(Self { hashes, buckets, pinned_brokers: Vec::new(), slots })
     }
 
     /// Recomputes the buckets for this broker set, which speeds up queries with the same number of
@@ -172,11 +158,7 @@ impl Placement {
     pub fn coordinators_into(&self, brokers: &Brokers, coordinators: &mut Vec<u32>) {
         let by_bucket = self.by_bucket(brokers);
         coordinators.clear();
-        coordinators.extend(
-            self.buckets_for(brokers)
-                .iter()
-                .map(|&bucket| at(&by_bucket, bucket)),
-        );
+        coordinators.extend(self.buckets_for(brokers).iter().map(|&bucket| at(&by_bucket, bucket)));
     }
 
     /// The ids that change coordinator between two broker sets, in input order. Brokers are
@@ -187,16 +169,10 @@ impl Placement {
         let (rows_before, rows_after) = (self.by_bucket(before), self.by_bucket(after));
         // Map both sets to each broker's first index in `after`, so that equal indexes mean equal
         // ids.
-        let same: Vec<u32> = before
-            .ids()
-            .iter()
-            .map(|id| after.index_of(id).unwrap_or(NONE))
-            .collect();
-        let first: Vec<u32> = after
-            .ids()
-            .iter()
-            .map(|id| after.index_of(id).unwrap_or(NONE))
-            .collect();
+        let same: Vec<u32> =
+            before.ids().iter().map(|id| after.index_of(id).unwrap_or(NONE)).collect();
+        let first: Vec<u32> =
+            after.ids().iter().map(|id| after.index_of(id).unwrap_or(NONE)).collect();
         let hash_tier = u32_of(self.pinned_brokers.len());
         let mut moved = Vec::new();
         for ((key, &bucket_before), &bucket_after) in
@@ -205,21 +181,14 @@ impl Placement {
             if bucket_before < hash_tier {
                 continue;
             }
-            let (from, to) = (
-                at(&rows_before, bucket_before),
-                at(&rows_after, bucket_after),
-            );
+            let (from, to) = (at(&rows_before, bucket_before), at(&rows_after, bucket_after));
             let stays = if from == NONE {
                 to == NONE
             } else {
                 to != NONE && at(&same, from) == at(&first, to)
             };
             if !stays {
-                moved.push(Move {
-                    key,
-                    from: some(from),
-                    to: some(to),
-                });
+                moved.push(Move { key, from: some(from), to: some(to) });
             }
         }
         moved
@@ -236,11 +205,7 @@ impl Placement {
                 *count = count.saturating_add(1);
             }
         }
-        let mut load = Load {
-            rows: vec![0; brokers.ids().len()],
-            unlisted: Vec::new(),
-            nobody: 0,
-        };
+        let mut load = Load { rows: vec![0; brokers.ids().len()], unlisted: Vec::new(), nobody: 0 };
         for (bucket, &count) in (0..).zip(&count_by_bucket) {
             match (
                 load.rows.get_mut(usize_of(at(&by_bucket, bucket))),
@@ -264,9 +229,7 @@ impl Placement {
     #[must_use]
     pub fn entry(&self, key: u32) -> Option<&str> {
         let bucket = self.buckets.get(usize_of(key))?;
-        self.pinned_brokers
-            .get(usize_of(*bucket))
-            .map(String::as_str)
+        self.pinned_brokers.get(usize_of(*bucket)).map(String::as_str)
     }
 
     /// Number of ids.
@@ -288,30 +251,16 @@ impl Placement {
         }
         let (hash_tier, divisor) = (u32_of(self.pinned_brokers.len()), divisor(brokers.slots()));
         let rebucket = |(&bucket, &hash): (&u32, &u32)| {
-            if bucket < hash_tier {
-                bucket
-            } else {
-                hash_tier.saturating_add(hash % divisor)
-            }
+            if bucket < hash_tier { bucket } else { hash_tier.saturating_add(hash % divisor) }
         };
-        Cow::Owned(
-            self.buckets
-                .iter()
-                .zip(&self.hashes)
-                .map(rebucket)
-                .collect(),
-        )
+        Cow::Owned(self.buckets.iter().zip(&self.hashes).map(rebucket).collect())
     }
 
     /// The coordinator's index for each bucket, or [`NONE`].
     fn by_bucket(&self, brokers: &Brokers) -> Vec<u32> {
-        let pinned_brokers = self
-            .pinned_brokers
-            .iter()
-            .map(|id| brokers.index_of(id).unwrap_or(NONE));
-        pinned_brokers
-            .chain(brokers.coordinators_by_slot().iter().copied())
-            .collect()
+        let pinned_brokers =
+            self.pinned_brokers.iter().map(|id| brokers.index_of(id).unwrap_or(NONE));
+        pinned_brokers.chain(brokers.coordinators_by_slot().iter().copied()).collect()
     }
 }
 
@@ -334,29 +283,20 @@ impl<'a> Entries<'a> {
             if by_group.get(&group).is_some() {
                 continue;
             }
-            let bucket = by_broker
-                .get(&broker)
-                .copied()
-                .unwrap_or_else(|| u32_of(pinned_brokers.len()));
+            let bucket =
+                by_broker.get(&broker).copied().unwrap_or_else(|| u32_of(pinned_brokers.len()));
             if by_broker.insert(broker, bucket).is_none() {
                 pinned_brokers.push(broker);
             }
             by_group.insert(group, bucket);
         }
-        Self {
-            by_group,
-            pinned_brokers,
-        }
+        Self { by_group, pinned_brokers }
     }
 
     #[inline]
     fn bucket_of(&self, group: &str) -> Option<u32> {
         // Avoids hashing every id a second time when there are no entries.
-        if self.pinned_brokers.is_empty() {
-            None
-        } else {
-            self.by_group.get(&group).copied()
-        }
+        if self.pinned_brokers.is_empty() { None } else { self.by_group.get(&group).copied() }
     }
 }
 
@@ -367,9 +307,7 @@ pub fn coordinators_of<'a>(keys: impl IntoIterator<Item = &'a str>, brokers: &Br
     let (by_slot, divisor) = (brokers.coordinators_by_slot(), divisor(brokers.slots()));
     let keys = keys.into_iter();
     let mut coordinators = Vec::with_capacity(keys.size_hint().0);
-    hash_each(keys, |hash, _| {
-        coordinators.push(at(by_slot, hash % divisor))
-    });
+    hash_each(keys, |hash, _| coordinators.push(at(by_slot, hash % divisor)));
     coordinators
 }
 
@@ -399,9 +337,9 @@ pub fn coordinators_of_hashes(hashes: &mut [u32], brokers: &Brokers) {
 pub fn hash_lines(bytes: &[u8], hashes: &mut Vec<u32>) -> Result<(), PlacementError> {
     let before = hashes.len();
     utf8(bytes).map_err(|error| match error {
-        PlacementError::NotUtf8 { index } => PlacementError::NotUtf8 {
-            index: index.saturating_add(u32_of(before)),
-        },
+        PlacementError::NotUtf8 { index } => {
+            PlacementError::NotUtf8 { index: index.saturating_add(u32_of(before)) }
+        }
         other => other,
     })?;
     crate::base::hash::bulk::hash_lines(bytes, hashes);
@@ -470,9 +408,7 @@ fn utf8(bytes: &[u8]) -> Result<&str, PlacementError> {
     std::str::from_utf8(bytes).map_err(|error| {
         // The number of line feeds before the invalid byte is the index of its id.
         let valid = bytes.iter().take(error.valid_up_to());
-        PlacementError::NotUtf8 {
-            index: u32_of(valid.filter(|&&byte| byte == b'\n').count()),
-        }
+        PlacementError::NotUtf8 { index: u32_of(valid.filter(|&&byte| byte == b'\n').count()) }
     })
 }
 
@@ -628,27 +564,13 @@ mod tests {
         assert_eq!(placement.coordinators(&brokers), [1, NONE, 1]);
         let down = brokers.clone().with_alive("b", false);
         assert_eq!(placement.coordinators(&down), [1, NONE, 2]);
-        assert_eq!(
-            placement.moved(&brokers, &down),
-            [Move {
-                key: 2,
-                from: Some(1),
-                to: Some(2)
-            }]
-        );
-        let load = Load {
-            rows: vec![0, 1, 1],
-            unlisted: vec![("gone".to_owned(), 1)],
-            nobody: 0,
-        };
+        assert_eq!(placement.moved(&brokers, &down), [Move { key: 2, from: Some(1), to: Some(2) }]);
+        let load = Load { rows: vec![0, 1, 1], unlisted: vec![("gone".to_owned(), 1)], nobody: 0 };
         assert_eq!(placement.load(&down), load);
     }
 
     fn ids(most: usize) -> impl Strategy<Value = Vec<String>> {
-        prop::collection::vec(
-            prop_oneof!["[a-e]{0,2}", "\\PC{0,12}", any::<String>()],
-            0..most,
-        )
+        prop::collection::vec(prop_oneof!["[a-e]{0,2}", "\\PC{0,12}", any::<String>()], 0..most)
     }
 
     fn broker_set() -> impl Strategy<Value = Brokers> {

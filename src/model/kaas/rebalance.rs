@@ -37,12 +37,8 @@ impl GroupContext<'_, '_> {
         if self.group.joins.is_empty() {
             return self.emit(EventKind::RoundWithoutTimer, rules::EMPTY_TIMER);
         }
-        let present: BTreeSet<Arc<str>> = self
-            .group
-            .joins
-            .iter()
-            .map(|join| join.member.clone())
-            .collect();
+        let present: BTreeSet<Arc<str>> =
+            self.group.joins.iter().map(|join| join.member.clone()).collect();
         if timed_out {
             self.evict_all_but(&present);
         }
@@ -77,12 +73,7 @@ impl GroupContext<'_, '_> {
                 member_id: waiting.member,
                 members: if leads { members.clone() } else { Vec::new() },
             };
-            self.respond(
-                &waiting.request,
-                Response::JoinGroup(joined),
-                rule,
-                Vec::new(),
-            );
+            self.respond(&waiting.request, Response::JoinGroup(joined), rule, Vec::new());
         }
     }
 

@@ -72,10 +72,8 @@ impl Brokers {
     /// duplicates.
     #[must_use]
     pub fn of(rows: &[BrokerRow], divisor: Divisor) -> Self {
-        let mut sorted: Vec<(&str, bool)> = rows
-            .iter()
-            .map(|row| (row.id.as_str(), row.health == Health::Alive))
-            .collect();
+        let mut sorted: Vec<(&str, bool)> =
+            rows.iter().map(|row| (row.id.as_str(), row.health == Health::Alive)).collect();
         // The sort must be stable: a broker's last occurrence determines its health.
         sorted.sort_by(|left, right| left.0.cmp(right.0));
         let is_alive = sorted
@@ -84,11 +82,7 @@ impl Brokers {
                 std::iter::repeat_n(same.last().is_some_and(|&(_, alive)| alive), same.len())
             })
             .collect();
-        Self::prepare(
-            sorted.into_iter().map(|(id, _)| id.to_owned()).collect(),
-            is_alive,
-            divisor,
-        )
+        Self::prepare(sorted.into_iter().map(|(id, _)| id.to_owned()).collect(), is_alive, divisor)
     }
 
     /// Builds the table under kaas' rule. `ids` may be unsorted and have duplicates. Brokers
@@ -99,10 +93,7 @@ impl Brokers {
         alive.sort();
         let mut ids: Vec<String> = ids.iter().map(|id| id.as_ref().to_owned()).collect();
         ids.sort();
-        let is_alive = ids
-            .iter()
-            .map(|id| alive.binary_search(&id.as_str()).is_ok())
-            .collect();
+        let is_alive = ids.iter().map(|id| alive.binary_search(&id.as_str()).is_ok()).collect();
         Self::prepare(ids, is_alive, Divisor::default())
     }
 
@@ -140,11 +131,7 @@ impl Brokers {
                 let by_id = route.hash.checked_rem(u32_of(self.alive.len()));
                 let alternate = route.alternate.and(by_id);
                 let fallback = alternate.and_then(|position| self.alive.get(usize_of(position)));
-                Route {
-                    alternate,
-                    coordinator: fallback.copied().or(route.coordinator),
-                    ..route
-                }
+                Route { alternate, coordinator: fallback.copied().or(route.coordinator), ..route }
             }
             (Placement::Rendezvous, _) => Route {
                 hash: route.hash,
@@ -165,13 +152,8 @@ impl Brokers {
     /// Routes an id given as its [`fnv1a_32`] hash.
     #[must_use]
     pub fn route_hash(&self, hash: u32) -> Route {
-        let nowhere = Route {
-            hash,
-            slot: None,
-            preferred: None,
-            alternate: None,
-            coordinator: None,
-        };
+        let nowhere =
+            Route { hash, slot: None, preferred: None, alternate: None, coordinator: None };
         let Some(slot) = self.slot_of(hash) else {
             return nowhere;
         };
@@ -185,13 +167,7 @@ impl Brokers {
         } else {
             slot.checked_rem(u32_of(self.alive.len()))
         };
-        Route {
-            hash,
-            slot: Some(slot),
-            preferred,
-            alternate,
-            coordinator,
-        }
+        Route { hash, slot: Some(slot), preferred, alternate, coordinator }
     }
 
     /// Returns the slot of a hash, or `None` if there are no slots.
@@ -213,10 +189,7 @@ impl Brokers {
     #[must_use]
     #[inline]
     pub fn coordinator_of_slot(&self, slot: u32) -> Option<u32> {
-        self.by_slot
-            .get(usize_of(slot))
-            .copied()
-            .filter(|&index| index != NONE)
+        self.by_slot.get(usize_of(slot)).copied().filter(|&index| index != NONE)
     }
 
     /// Returns the coordinator's index, or [`NONE`], for each slot. Used for bulk placement.
@@ -233,16 +206,10 @@ impl Brokers {
     }
 
     fn highest_score(&self, group: &str, indexes: impl Iterator<Item = u32>) -> Option<u32> {
-        let weigh = |index: u32| {
-            self.id(index)
-                .map(|id| (rendezvous_weight(group, id), index))
-        };
+        let weigh = |index: u32| self.id(index).map(|id| (rendezvous_weight(group, id), index));
         let heavier =
             |best: (u64, u32), next: (u64, u32)| if next.0 > best.0 { next } else { best };
-        indexes
-            .filter_map(weigh)
-            .reduce(heavier)
-            .map(|(_, index)| index)
+        indexes.filter_map(weigh).reduce(heavier).map(|(_, index)| index)
     }
 
     /// Returns the id of the broker at `index`.
@@ -255,10 +222,7 @@ impl Brokers {
     #[must_use]
     pub fn index_of(&self, id: &str) -> Option<u32> {
         let first = self.ids.partition_point(|known| known.as_str() < id);
-        self.ids
-            .get(first)
-            .filter(|known| *known == id)
-            .map(|_| u32_of(first))
+        self.ids.get(first).filter(|known| *known == id).map(|_| u32_of(first))
     }
 
     /// Returns the broker ids, sorted bytewise, including duplicates.
@@ -306,23 +270,11 @@ impl Brokers {
         let by_slot = match divisor {
             Divisor::FullBrokerSet => (0..)
                 .zip(&is_alive)
-                .map(|(slot, is_alive)| {
-                    if *is_alive {
-                        slot
-                    } else {
-                        alternate(&alive, slot)
-                    }
-                })
+                .map(|(slot, is_alive)| if *is_alive { slot } else { alternate(&alive, slot) })
                 .collect(),
             Divisor::AliveCount => alive.clone(),
         };
-        Self {
-            ids,
-            is_alive,
-            alive,
-            divisor,
-            by_slot,
-        }
+        Self { ids, is_alive, alive, divisor, by_slot }
     }
 }
 
@@ -340,10 +292,7 @@ pub fn txn_slot(transactional_id: &str, slots: NonZeroU32) -> u32 {
 /// Returns the index of a slot's fallback broker, or [`NONE`].
 fn alternate(alive: &[u32], slot: u32) -> u32 {
     let position = slot.checked_rem(u32_of(alive.len()));
-    position
-        .and_then(|position| alive.get(usize_of(position)))
-        .copied()
-        .unwrap_or(NONE)
+    position.and_then(|position| alive.get(usize_of(position))).copied().unwrap_or(NONE)
 }
 
 /// Stands for "no broker" in arrays of indexes.
@@ -388,11 +337,7 @@ mod tests {
         assert_eq!(brokers.ids(), ["a", "a", "a", "b", "b"]);
         assert_eq!(brokers.coordinators_by_slot(), [0, 1, 2, 0, 1]);
         assert_eq!(
-            (
-                brokers.index_of("b"),
-                brokers.index_of("aa"),
-                brokers.index_of("c")
-            ),
+            (brokers.index_of("b"), brokers.index_of("aa"), brokers.index_of("c")),
             (Some(3), None, None)
         );
         let by_alive = brokers.with_divisor(Divisor::AliveCount);
@@ -403,30 +348,15 @@ mod tests {
     #[test]
     fn no_coordinator_without_an_alive_broker() {
         let none: [&str; 0] = [];
-        let nowhere = Route {
-            hash: 7,
-            slot: None,
-            preferred: None,
-            alternate: None,
-            coordinator: None,
-        };
+        let nowhere =
+            Route { hash: 7, slot: None, preferred: None, alternate: None, coordinator: None };
         assert_eq!(Brokers::from_ids(&none, &["a"]).route_hash(7), nowhere);
         let empty = |ids: &[&str]| Brokers::from_ids(ids, &none).is_empty();
         assert!(empty(&none) && !empty(&["a"]));
         let down = Brokers::from_ids(&["a", "b"], &none);
-        assert_eq!(
-            down.route_hash(7),
-            Route {
-                slot: Some(1),
-                preferred: Some(1),
-                ..nowhere
-            }
-        );
+        assert_eq!(down.route_hash(7), Route { slot: Some(1), preferred: Some(1), ..nowhere });
         assert_eq!(down.rendezvous("g"), None);
-        assert_eq!(
-            down.with_divisor(Divisor::AliveCount).route_hash(7),
-            nowhere
-        );
+        assert_eq!(down.with_divisor(Divisor::AliveCount).route_hash(7), nowhere);
     }
 
     #[test]
@@ -444,11 +374,6 @@ mod tests {
     }
 
     fn row(id: &str, health: Health) -> BrokerRow {
-        BrokerRow {
-            id: id.to_owned(),
-            health,
-            last_seen: String::new(),
-            extra: Vec::new(),
-        }
+        BrokerRow { id: id.to_owned(), health, last_seen: String::new(), extra: Vec::new() }
     }
 }

@@ -33,10 +33,7 @@ pub fn sweep<'a>(
         .filter(|group| relinquishes(me, group, previous, next, rules))
         .map(|group| (group.clone(), next.coordinator(group).map(Arc::from)))
         .collect();
-    Takeover {
-        lost,
-        gained: gained(me, previous, next),
-    }
+    Takeover { lost, gained: gained(me, previous, next) }
 }
 
 /// Returns whether the sweep considers `me` the group's coordinator.

@@ -139,25 +139,13 @@ impl Transaction {
         Ok(Self {
             producer_id: fields.integer("pid")?,
             epoch: fields.integer("epoch")?,
-            partitions: fields
-                .optional("partitions", partitions)?
-                .unwrap_or_default(),
-            ongoing_since_ms: fields
-                .optional("ongoingSinceMs", json::integer)?
-                .unwrap_or_default(),
-            timeout_ms: fields
-                .optional("transactionTimeoutMs", json::integer)?
-                .unwrap_or_default(),
-            state: fields
-                .optional("state", TransactionState::of)?
-                .unwrap_or_default(),
+            partitions: fields.optional("partitions", partitions)?.unwrap_or_default(),
+            ongoing_since_ms: fields.optional("ongoingSinceMs", json::integer)?.unwrap_or_default(),
+            timeout_ms: fields.optional("transactionTimeoutMs", json::integer)?.unwrap_or_default(),
+            state: fields.optional("state", TransactionState::of)?.unwrap_or_default(),
             groups: fields.optional("groups", groups)?.unwrap_or_default(),
-            last_producer_id: fields
-                .optional("lastPid", json::integer)?
-                .filter(|id| *id != -1),
-            last_epoch: fields
-                .optional("lastEpoch", json::integer)?
-                .filter(|epoch| *epoch != -1),
+            last_producer_id: fields.optional("lastPid", json::integer)?.filter(|id| *id != -1),
+            last_epoch: fields.optional("lastEpoch", json::integer)?.filter(|epoch| *epoch != -1),
             at,
         })
     }
@@ -165,10 +153,7 @@ impl Transaction {
     /// Whether the state is PrepareCommit or PrepareAbort.
     #[must_use]
     pub const fn is_prepared(&self) -> bool {
-        matches!(
-            self.state,
-            TransactionState::PrepareCommit | TransactionState::PrepareAbort
-        )
+        matches!(self.state, TransactionState::PrepareCommit | TransactionState::PrepareAbort)
     }
 }
 
@@ -226,10 +211,7 @@ impl ProducerIds {
         let json = json::parse_skipping(text)?;
         let fields = Fields::of(&json, Path::root(), &BLOCK_FIELDS)?;
         let at = fields.required("nextBlock")?.at;
-        Ok(Self {
-            next_block: fields.integer("nextBlock")?,
-            at,
-        })
+        Ok(Self { next_block: fields.integer("nextBlock")?, at })
     }
 }
 
@@ -312,14 +294,9 @@ fn members(json: &Json) -> Result<impl Iterator<Item = (&str, Pos, &Json, Path)>
         return Err(json::not_an_object(json, &Path::root()));
     };
     let described = |member: &'_ json::Member| Path::root().member(&member.key);
-    Ok(members.iter().map(move |member| {
-        (
-            member.key.as_str(),
-            member.at,
-            &member.value,
-            described(member),
-        )
-    }))
+    Ok(members
+        .iter()
+        .map(move |member| (member.key.as_str(), member.at, &member.value, described(member))))
 }
 
 fn to_text(value: &impl Serialize) -> String {
@@ -344,14 +321,8 @@ const TRANSACTION_FIELDS: [&str; 9] = [
 ];
 const TOPIC_FIELDS: [&str; 2] = ["topic", "partitions"];
 const BLOCK_FIELDS: [&str; 1] = ["nextBlock"];
-const MARKER_FIELDS: [&str; 6] = [
-    "transactionalId",
-    "producerId",
-    "producerEpoch",
-    "commit",
-    "coordinatorEpoch",
-    "partitions",
-];
+const MARKER_FIELDS: [&str; 6] =
+    ["transactionalId", "producerId", "producerEpoch", "commit", "coordinatorEpoch", "partitions"];
 const SLICE: i64 = 1 << 40;
 
 #[cfg(test)]
@@ -372,29 +343,20 @@ mod tests {
         let expected = Transaction {
             producer_id: 1_099_511_627_787,
             epoch: 2,
-            partitions: vec![TopicPartitions {
-                topic: "t".to_owned(),
-                partitions: vec![0, 2],
-            }],
+            partitions: vec![TopicPartitions { topic: "t".to_owned(), partitions: vec![0, 2] }],
             ongoing_since_ms: 5,
             timeout_ms: 0,
             state: TransactionState::Ongoing,
             groups: vec!["g".to_owned()],
             last_producer_id: None,
             last_epoch: None,
-            at: Pos {
-                line: 1,
-                column: 28,
-            },
+            at: Pos { line: 1, column: 28 },
         };
         assert_eq!(
             slot.to_text(),
             r#"{"pay":{"pid":1099511627787,"epoch":2,"partitions":[{"topic":"t","partitions":[0,2]}],"ongoingSinceMs":5,"state":"Ongoing","groups":["g"]}}"#
         );
-        assert_eq!(
-            slot.entries.into_iter().collect::<Vec<_>>(),
-            [("pay".to_owned(), expected)]
-        );
+        assert_eq!(slot.entries.into_iter().collect::<Vec<_>>(), [("pay".to_owned(), expected)]);
         let cases = [
             (
                 r#"{"a":{"pid":1,"epoch":32768}}"#,
@@ -425,9 +387,7 @@ mod tests {
         let good = marker.replace("1,\"coord", "true,\"coord");
         assert_eq!(Marker::parse(&good).unwrap().to_text(), good);
         assert_eq!(
-            refused(Marker::parse(
-                &marker.replace(":1,\"coord", ":true,\"coord")
-            )),
+            refused(Marker::parse(&marker.replace(":1,\"coord", ":true,\"coord"))),
             "accepted"
         );
         assert_eq!(

@@ -45,11 +45,7 @@ impl Broker {
     ) -> Result<&'static RuleRef, TxnError> {
         let (mut open, mut entry) = self.validate_producer(context, producer)?;
         if entry.is_prepared() {
-            let rule = if entry.is_stuck(context) {
-                rules::STUCK
-            } else {
-                rules::PRODUCER
-            };
+            let rule = if entry.is_stuck(context) { rules::STUCK } else { rules::PRODUCER };
             return Err((ErrorCode::ConcurrentTransactions, rule));
         }
         if entry.state != TransactionState::Ongoing {
@@ -118,10 +114,7 @@ impl Broker {
             let Some(slot) = context.read(&path).and_then(|text| read_slot(&text)) else {
                 continue;
             };
-            let own = slot
-                .entries
-                .keys()
-                .filter(|id| self.accepts_transaction(id));
+            let own = slot.entries.keys().filter(|id| self.accepts_transaction(id));
             for id in own.cloned().collect::<Vec<_>>() {
                 // A failed write is retried on the reaper's next run.
                 let _ = self.reap_one(context, &id);
@@ -198,11 +191,8 @@ impl Broker {
         entry: Transaction,
         rule: &'static RuleRef,
     ) -> Result<(), TxnError> {
-        let before = open
-            .slot
-            .entries
-            .get(open.id)
-            .map_or(TransactionState::Empty, |entry| entry.state);
+        let before =
+            open.slot.entries.get(open.id).map_or(TransactionState::Empty, |entry| entry.state);
         let changed = EventKind::TransactionChanged {
             transaction: Arc::from(open.id),
             from: before.as_str(),
@@ -210,12 +200,7 @@ impl Broker {
             epoch: entry.epoch,
         };
         open.slot.entries.insert(open.id.to_owned(), entry);
-        if !context.write(
-            None,
-            &*open.path,
-            open.slot.to_text().into(),
-            [rule, rules::SLOT],
-        ) {
+        if !context.write(None, &*open.path, open.slot.to_text().into(), [rule, rules::SLOT]) {
             return Err((ErrorCode::CoordinatorNotAvailable, rules::SLOT));
         }
         context.emit(None, changed, rule);
@@ -229,14 +214,9 @@ impl Broker {
         (producer, epoch): (i64, i16),
     ) {
         let path = format!("producer_fences/from-{}.json", self.id);
-        let before = context
-            .read(&path)
-            .and_then(|text| Fences::parse(&text).ok());
+        let before = context.read(&path).and_then(|text| Fences::parse(&text).ok());
         let mut fences = before.unwrap_or_default();
-        fences.epochs.insert(
-            producer.to_string(),
-            (epoch, crate::base::json::Pos::default()),
-        );
+        fences.epochs.insert(producer.to_string(), (epoch, crate::base::json::Pos::default()));
         context.write(None, path, fences.to_text().into(), [rules::NEXT_EPOCH; 2]);
     }
 }
@@ -260,15 +240,9 @@ impl Transaction {
 /// Returns the prepared and the completed state of a commit or abort.
 pub(super) const fn end_states(commit: bool) -> (TransactionState, TransactionState) {
     if commit {
-        (
-            TransactionState::PrepareCommit,
-            TransactionState::CompleteCommit,
-        )
+        (TransactionState::PrepareCommit, TransactionState::CompleteCommit)
     } else {
-        (
-            TransactionState::PrepareAbort,
-            TransactionState::CompleteAbort,
-        )
+        (TransactionState::PrepareAbort, TransactionState::CompleteAbort)
     }
 }
 

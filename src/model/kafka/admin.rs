@@ -28,19 +28,14 @@ impl Cluster {
                 expires: None,
                 position: 0,
             };
-            let first = topics
-                .keys()
-                .next()
-                .map(|topic| (Partition::new(topic, 0), offset));
+            let first = topics.keys().next().map(|topic| (Partition::new(topic, 0), offset));
             shard.store.put_offsets(group, first, None);
         })
     }
 
     /// Deletes the groups with their offsets, even if they have members.
     pub(super) fn remove_groups(&mut self, groups: &[String]) -> Result<(), ModelError> {
-        self.on_shards(groups, |shard, context, group, _| {
-            shard.purge(context, group)
-        })
+        self.on_shards(groups, |shard, context, group, _| shard.purge(context, group))
     }
 
     /// Runs a handler at each group's coordinator, if every group has one.
@@ -56,15 +51,9 @@ impl Cluster {
                     broker.and_then(|broker| broker.coordinator.shards.get(&self.partition(group)));
                 shard.is_some_and(Shard::is_loaded)
             });
-            leader.cloned().ok_or_else(|| ModelError::Unserved {
-                group: group.clone(),
-            })
+            leader.cloned().ok_or_else(|| ModelError::Unserved { group: group.clone() })
         });
-        for (broker, group) in coordinators
-            .collect::<Result<Vec<_>, _>>()?
-            .iter()
-            .zip(groups)
-        {
+        for (broker, group) in coordinators.collect::<Result<Vec<_>, _>>()?.iter().zip(groups) {
             self.with_broker(broker, Cause::Command, |coordinator, context, topics| {
                 context.env.partition = coordinator.partition(group);
                 if let Ok(shard) = coordinator.loaded_shard(group) {

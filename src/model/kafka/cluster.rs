@@ -82,10 +82,7 @@ impl Broker {
     pub(super) fn new(config: Config) -> Self {
         Self {
             up: true,
-            coordinator: Coordinator {
-                config,
-                ..Coordinator::default()
-            },
+            coordinator: Coordinator { config, ..Coordinator::default() },
             led: Vec::new(),
             isolated: None,
             demoted: false,
@@ -105,11 +102,7 @@ impl Cluster {
         let ids: Vec<Arc<str>> = if setup.brokers.is_empty() {
             vec![Arc::from("b0")]
         } else {
-            setup
-                .brokers
-                .iter()
-                .map(|id| Arc::from(id.as_str()))
-                .collect()
+            setup.brokers.iter().map(|id| Arc::from(id.as_str())).collect()
         };
         limits::within("brokers", u64_of(ids.len()), BROKERS_MAX.into())?;
         let started_at = match &setup.started_at {
@@ -150,10 +143,7 @@ impl Cluster {
                 Some(Some(named)) => Some(cluster.require_broker(named)?),
             };
             let preferred = leader.as_ref().unwrap_or(id);
-            let first = ids
-                .iter()
-                .position(|id| id == preferred)
-                .unwrap_or_default();
+            let first = ids.iter().position(|id| id == preferred).unwrap_or_default();
             let factor = setup.config.offsets_topic_replication_factor;
             Arc::make_mut(&mut cluster.replicas)
                 .push(place_replicas(&ids, first, partition, factor));
@@ -182,11 +172,8 @@ impl Cluster {
         if delay == 0 {
             self.deliver(&broker, request);
         } else {
-            let timer = BrokerTimer {
-                broker,
-                partition: 0,
-                kind: TimerKind::Arrival(Box::new(request)),
-            };
+            let timer =
+                BrokerTimer { broker, partition: 0, kind: TimerKind::Arrival(Box::new(request)) };
             self.out.timers.set(self.now.saturating_add(delay), timer);
         }
         self.record_state();
@@ -195,27 +182,20 @@ impl Cluster {
 
     pub(super) fn deliver(&mut self, broker: &Arc<str>, request: InboundRequest) {
         self.out.mark_in_flight(broker, &request.correlation_id);
-        let because = Cause::Request {
-            request: request.correlation_id.name.clone(),
-        };
+        let because = Cause::Request { request: request.correlation_id.name.clone() };
         if self.brokers.get(broker).is_some_and(|broker| broker.up) {
             let find = match &request.body {
                 Request::FindCoordinator(find) => Some(self.handle_find_coordinator(find, broker)),
                 _ => None,
             };
             self.with_broker(broker, because, |coordinator, context, topics| match find {
-                Some(found) => context.respond(
-                    &request.correlation_id,
-                    None,
-                    found,
-                    rules::FIND,
-                    Vec::new(),
-                ),
+                Some(found) => {
+                    context.respond(&request.correlation_id, None, found, rules::FIND, Vec::new())
+                }
                 None => coordinator.handle(context, &request, topics),
             });
         } else {
-            self.out
-                .close_connections(self.now, broker, &because, rules::CONNECTION);
+            self.out.close_connections(self.now, broker, &because, rules::CONNECTION);
         }
     }
 
@@ -242,11 +222,7 @@ impl Cluster {
             Command::AddGroups { groups } => self.add_groups(groups)?,
             Command::RemoveGroups { groups } => self.remove_groups(groups)?,
             Command::ElectPreferred => self.elect_preferred(&Cause::Command),
-            Command::Restart {
-                broker,
-                load_ms,
-                config,
-            } => {
+            Command::Restart { broker, load_ms, config } => {
                 let id = self.require_broker(broker)?;
                 self.restart(&id, *load_ms, config);
             }
@@ -255,23 +231,14 @@ impl Cluster {
                 let id = self.require_broker(broker)?;
                 self.rejoin(&id);
             }
-            Command::Leader {
-                partitions,
-                broker,
-                load_ms,
-            } => {
-                let to = broker
-                    .as_ref()
-                    .map(|broker| self.require_running(broker))
-                    .transpose()?;
+            Command::Leader { partitions, broker, load_ms } => {
+                let to = broker.as_ref().map(|broker| self.require_running(broker)).transpose()?;
                 let partitions = self.partitions(partitions)?;
                 self.move_leaders(&partitions, to.as_ref(), &Handover::by_command(*load_ms));
             }
-            Command::SetTopic {
-                topic,
-                partitions,
-                create,
-            } => self.set_topic(topic, *partitions, *create)?,
+            Command::SetTopic { topic, partitions, create } => {
+                self.set_topic(topic, *partitions, *create)?
+            }
             Command::DeleteTopic { topic } => self.delete_topic(topic)?,
         }
         self.run_elections(&Cause::Command, 0);
@@ -287,10 +254,7 @@ impl Cluster {
     /// [`INSTANTS_MAX`] timers, or if a group has needed more than [`PARTITIONS_MAX`] partitions assigned.
     pub fn advance_to(&mut self, t: Millis) -> Result<(), ModelError> {
         if t < self.now {
-            return Err(ModelError::TimeInPast {
-                now: self.now,
-                asked: t,
-            });
+            return Err(ModelError::TimeInPast { now: self.now, asked: t });
         }
         if t > TIME_MAX {
             return Err(ModelError::TooMany {
@@ -346,10 +310,7 @@ impl Cluster {
 
     /// Drains the recorded intermediate states, oldest first.
     pub fn take_states(&mut self) -> Vec<Self> {
-        self.recorded_states
-            .as_mut()
-            .map(std::mem::take)
-            .unwrap_or_default()
+        self.recorded_states.as_mut().map(std::mem::take).unwrap_or_default()
     }
 
     fn record_state(&mut self) {
@@ -399,11 +360,7 @@ impl Cluster {
                 .saturating_add(i64::try_from(self.now).unwrap_or(i64::MAX)),
             broker,
             because,
-            env: ShardEnv {
-                partition: 0,
-                config: &config,
-                topics,
-            },
+            env: ShardEnv { partition: 0, config: &config, topics },
             out: &mut self.out,
         };
         run(&mut state.coordinator, &mut context, &topics.counts);
@@ -434,9 +391,7 @@ impl Cluster {
         let id = self.require_broker(broker)?;
         match self.brokers.get(&id) {
             Some(found) if found.up => Ok(id),
-            _ => Err(ModelError::BrokerDown {
-                broker: broker.to_owned(),
-            }),
+            _ => Err(ModelError::BrokerDown { broker: broker.to_owned() }),
         }
     }
 }
@@ -449,9 +404,7 @@ fn start_brokers(
     let mut brokers = BTreeMap::new();
     for id in ids {
         if brokers.insert(id.clone(), Broker::new(config)).is_some() {
-            return Err(ModelError::BrokerExists {
-                broker: id.to_string(),
-            });
+            return Err(ModelError::BrokerExists { broker: id.to_string() });
         }
     }
     Ok(brokers)

@@ -21,10 +21,7 @@ pub(crate) struct CommittedState {
 
 impl CommittedState {
     pub(super) fn of(shard: &Shard) -> Self {
-        Self {
-            shard: shard.clone(),
-            live: shard.groups.keys().cloned().collect(),
-        }
+        Self { shard: shard.clone(), live: shard.groups.keys().cloned().collect() }
     }
 
     pub(super) const fn position(&self) -> u64 {
@@ -40,10 +37,8 @@ impl Shard {
         }
         let committed = self.store.committed.as_ref()?;
         let mut shard = committed.shard.clone();
-        let live = committed
-            .live
-            .iter()
-            .filter_map(|id| Some((id.clone(), self.group(id)?.clone())));
+        let live =
+            committed.live.iter().filter_map(|id| Some((id.clone(), self.group(id)?.clone())));
         Arc::make_mut(&mut shard.groups).extend(live);
         Some(shard)
     }
@@ -83,11 +78,7 @@ impl Shard {
         };
         let CommittedState { shard, live } = Arc::make_mut(&mut committed);
         let groups = shard.store.load().into_iter();
-        shard.groups = Arc::new(
-            groups
-                .map(|group| (group.id.clone(), Arc::new(group)))
-                .collect(),
-        );
+        shard.groups = Arc::new(groups.map(|group| (group.id.clone(), Arc::new(group))).collect());
         *live = shard
             .groups
             .keys()

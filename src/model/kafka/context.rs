@@ -37,11 +37,7 @@ pub(crate) enum TimerKind {
     Session { group: Arc<str>, member: Arc<str> },
     /// One `step` of the initial delay ends, with `rest` of the rebalance timeout remaining. Both
     /// are in ms.
-    InitialDelay {
-        group: Arc<str>,
-        step: u32,
-        rest: u32,
-    },
+    InitialDelay { group: Arc<str>, step: u32, rest: u32 },
     /// The join phase times out.
     JoinPhase { group: Arc<str> },
     /// The deadline for SyncGroup requests passes.
@@ -61,10 +57,7 @@ pub(crate) enum TimerKind {
     /// An operation that waits for the high watermark times out.
     Deferred(Box<Deferred>),
     /// A former leader's write times out.
-    WriteTimeout {
-        request: CorrelationId,
-        response: Response,
-    },
+    WriteTimeout { request: CorrelationId, response: Response },
 }
 
 impl TimerKind {
@@ -77,11 +70,9 @@ impl TimerKind {
             Self::InitialDelay { group, .. } => (Timer::InitialDelay, Some(group.clone()), None),
             Self::JoinPhase { group } => (Timer::JoinPhase, Some(group.clone()), None),
             Self::SyncDeadline { group } => (Timer::SyncDeadline, Some(group.clone()), None),
-            Self::Consumer { timer, .. } => (
-                timer.kind(),
-                Some(timer.group.clone()),
-                Some(timer.member.clone()),
-            ),
+            Self::Consumer { timer, .. } => {
+                (timer.kind(), Some(timer.group.clone()), Some(timer.member.clone()))
+            }
             Self::Expiry => (Timer::Expiry, None, None),
             Self::Loaded => (Timer::Loaded, None, None),
             Self::Arrival(_) => (Timer::Arrival, None, None),
@@ -113,11 +104,8 @@ pub(crate) struct GroupContext<'w, 't> {
 impl HandlerContext<'_> {
     /// Schedules a timer to fire in `after` ms.
     pub(crate) fn schedule(&mut self, after: u32, kind: TimerKind) -> TimerId {
-        let timer = BrokerTimer {
-            broker: self.broker.clone(),
-            partition: self.env.partition,
-            kind,
-        };
+        let timer =
+            BrokerTimer { broker: self.broker.clone(), partition: self.env.partition, kind };
         self.out.timers.set(self.now + u64::from(after), timer)
     }
 
@@ -158,45 +146,29 @@ impl GroupContext<'_, '_> {
         rule: &'static RuleRef,
         inputs: Vec<(&'static str, Arg)>,
     ) {
-        self.context
-            .respond(to, Some(&self.group.id), response, rule, inputs);
+        self.context.respond(to, Some(&self.group.id), response, rule, inputs);
     }
 
     /// Changes the group state and emits the event.
     pub(crate) fn transition(&mut self, next: GroupState, rule: &'static RuleRef) {
         let from = self.group.state();
-        debug_assert!(
-            from.may_become(next),
-            "{} may not become {}",
-            from.as_str(),
-            next.as_str()
-        );
+        debug_assert!(from.may_become(next), "{} may not become {}", from.as_str(), next.as_str());
         if self.group.transition(next, self.context.unix_ms) {
-            let what = EventKind::StateChanged {
-                from,
-                to: next,
-                generation: self.group.generation,
-            };
+            let what =
+                EventKind::StateChanged { from, to: next, generation: self.group.generation };
             self.emit(what, rule);
         }
     }
 
     /// Restarts a member's session timer. `timeout` in ms overrides the member's own.
     pub(crate) fn restart_session(&mut self, member: &Arc<str>, timeout: Option<u32>) {
-        let due = || TimerKind::Session {
-            group: self.group.id.clone(),
-            member: member.clone(),
-        };
+        let due = || TimerKind::Session { group: self.group.id.clone(), member: member.clone() };
         self.group.members.change(member, |known| {
             let own = u32::try_from(known.session_timeout_ms).unwrap_or_default();
             let timeout = timeout.unwrap_or(own);
-            let (timers, deadline) = (
-                &mut self.context.out.timers,
-                self.context.now + u64::from(timeout),
-            );
-            let moved = known
-                .timer
-                .and_then(|timer| timers.reschedule(timer, deadline));
+            let (timers, deadline) =
+                (&mut self.context.out.timers, self.context.now + u64::from(timeout));
+            let moved = known.timer.and_then(|timer| timers.reschedule(timer, deadline));
             known.timer = moved.or_else(|| Some(self.context.schedule(timeout, due())));
         });
     }

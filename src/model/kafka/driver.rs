@@ -47,13 +47,7 @@ impl protocol::Cluster for Cluster {
     fn timers(&self) -> Box<dyn Iterator<Item = Deadline<Timer>> + '_> {
         Box::new(self.out.timers.iter().map(|(at, timer)| {
             let (what, group, member) = timer.kind.describe();
-            Deadline {
-                at,
-                broker: timer.broker.clone(),
-                what,
-                group,
-                member,
-            }
+            Deadline { at, broker: timer.broker.clone(), what, group, member }
         }))
     }
 

@@ -122,12 +122,7 @@ impl Cluster {
     pub(super) fn start_in_sync(&mut self) {
         let min_isr = usize_of(self.config.min_insync_replicas);
         let all = self.replicas.iter().map(|replicas| {
-            ReplicaSets::new(
-                replicas.clone(),
-                Vec::new(),
-                Vec::new(),
-                min_isr.min(replicas.len()),
-            )
+            ReplicaSets::new(replicas.clone(), Vec::new(), Vec::new(), min_isr.min(replicas.len()))
         });
         self.replica_sets = Arc::new(all.collect());
     }
@@ -136,12 +131,7 @@ impl Cluster {
     fn shrink_isrs(&mut self) {
         let brokers = &self.brokers;
         let is_fenced = |id: &Arc<str>| brokers.get(id).is_none_or(Broker::is_fenced);
-        if self
-            .replica_sets
-            .iter()
-            .flat_map(|sets| &sets.isr)
-            .any(is_fenced)
-        {
+        if self.replica_sets.iter().flat_map(|sets| &sets.isr).any(is_fenced) {
             for sets in Arc::make_mut(&mut self.replica_sets) {
                 sets.fence(is_fenced);
             }
@@ -161,10 +151,7 @@ impl Cluster {
         for (index, (leader, replicas)) in partitions {
             let is_led = leader.iter().any(|id| is_active(&id));
             for id in replicas.iter().filter(|id| is_led && is_active(id)) {
-                if self
-                    .replica_sets
-                    .get(index)
-                    .is_some_and(|sets| !sets.isr.contains(id))
+                if self.replica_sets.get(index).is_some_and(|sets| !sets.isr.contains(id))
                     && let Some(sets) = Arc::make_mut(&mut self.replica_sets).get_mut(index)
                 {
                     sets.add(id);
@@ -174,9 +161,7 @@ impl Cluster {
     }
 
     pub(super) fn change_replica_sets(&mut self, change: impl FnMut(&mut ReplicaSets<Arc<str>>)) {
-        Arc::make_mut(&mut self.replica_sets)
-            .iter_mut()
-            .for_each(change);
+        Arc::make_mut(&mut self.replica_sets).iter_mut().for_each(change);
     }
 
     /// Returns each partition to its preferred leader, if that broker can lead.
@@ -200,10 +185,7 @@ impl Cluster {
             if preferred != leader.as_ref()
                 && preferred.is_some_and(|id| self.can_lead(partition, id))
             {
-                leaders
-                    .entry(preferred.cloned())
-                    .or_default()
-                    .push(partition);
+                leaders.entry(preferred.cloned()).or_default().push(partition);
             }
         }
         leaders
@@ -213,10 +195,7 @@ impl Cluster {
     fn successors(&self, partitions: impl IntoIterator<Item = u32>) -> NewLeaders {
         let mut leaders = NewLeaders::new();
         for partition in partitions {
-            let leader = self
-                .replicas(partition)
-                .iter()
-                .find(|id| self.can_lead(partition, id));
+            let leader = self.replicas(partition).iter().find(|id| self.can_lead(partition, id));
             leaders.entry(leader.cloned()).or_default().push(partition);
         }
         leaders
@@ -225,9 +204,7 @@ impl Cluster {
     fn can_lead(&self, partition: u32, id: &Arc<str>) -> bool {
         let is_available = |broker: &Broker| broker.is_active() && !broker.demoted;
         self.brokers.get(id).is_some_and(is_available)
-            && self
-                .replica_sets(partition)
-                .is_some_and(|sets| sets.candidates().contains(id))
+            && self.replica_sets(partition).is_some_and(|sets| sets.candidates().contains(id))
     }
 
     fn install(
@@ -237,22 +214,15 @@ impl Cluster {
         rule: &'static RuleRef,
         load_ms: u32,
     ) {
-        let handover = Handover {
-            because: because.clone(),
-            rule: RuleId::Coordinator(rule),
-            load_ms,
-        };
+        let handover =
+            Handover { because: because.clone(), rule: RuleId::Coordinator(rule), load_ms };
         for (leader, partitions) in leaders {
             self.move_leaders(&partitions, leader.as_ref(), &handover);
         }
     }
 
     fn schedule(&mut self, due: Millis, broker: &Arc<str>, kind: TimerKind) -> TimerId {
-        let timer = BrokerTimer {
-            broker: broker.clone(),
-            partition: 0,
-            kind,
-        };
+        let timer = BrokerTimer { broker: broker.clone(), partition: 0, kind };
         self.out.timers.set(due, timer)
     }
 }

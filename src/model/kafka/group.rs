@@ -159,14 +159,8 @@ impl Group {
 
     /// Returns the longest rebalance timeout of any member.
     pub(crate) fn rebalance_timeout_ms(&self) -> u32 {
-        let timeouts = self
-            .members
-            .iter()
-            .map(|member| member.rebalance_timeout_ms);
-        timeouts
-            .max()
-            .and_then(|longest| u32::try_from(longest).ok())
-            .unwrap_or_default()
+        let timeouts = self.members.iter().map(|member| member.rebalance_timeout_ms);
+        timeouts.max().and_then(|longest| u32::try_from(longest).ok()).unwrap_or_default()
     }
 
     /// Returns whether a member with these protocols is compatible with the group.
@@ -175,17 +169,14 @@ impl Group {
             return !protocol_type.is_empty() && !protocols.is_empty();
         }
         self.protocol_type.as_deref() == Some(protocol_type)
-            && protocols
-                .iter()
-                .any(|protocol| self.members.all_support(&protocol.name))
+            && protocols.iter().any(|protocol| self.members.all_support(&protocol.name))
     }
 
     /// Adds a member, which becomes leader if there is none. The first member sets the protocol
     /// type.
     pub(crate) fn add(&mut self, member: Member, protocol_type: &Arc<str>) {
         if let Some(instance) = &member.instance {
-            self.static_members
-                .insert(instance.clone(), member.id.clone());
+            self.static_members.insert(instance.clone(), member.id.clone());
         }
         if self.members.is_empty() {
             self.protocol_type = Some(protocol_type.clone());
@@ -229,9 +220,7 @@ impl Group {
     /// Returns the assignments by member id.
     pub(crate) fn assignments(&self) -> BTreeMap<Arc<str>, Bytes> {
         let members = self.members.iter();
-        members
-            .map(|member| (member.id.clone(), member.assignment.clone()))
-            .collect()
+        members.map(|member| (member.id.clone(), member.assignment.clone())).collect()
     }
 
     /// Selects the protocol with the most votes. Each member votes for its first protocol that all
@@ -376,14 +365,9 @@ impl Members {
 
     fn count(&mut self, protocols: &Arc<[Protocol]>, more: bool) {
         for protocol in protocols.iter() {
-            let count = Arc::make_mut(&mut self.protocols)
-                .entry(protocol.name.clone())
-                .or_default();
-            *count = if more {
-                *count + 1
-            } else {
-                count.saturating_sub(1)
-            };
+            let count =
+                Arc::make_mut(&mut self.protocols).entry(protocol.name.clone()).or_default();
+            *count = if more { *count + 1 } else { count.saturating_sub(1) };
             if *count == 0 {
                 Arc::make_mut(&mut self.protocols).remove(&protocol.name);
             }

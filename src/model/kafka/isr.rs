@@ -22,12 +22,7 @@ pub struct ReplicaSets<Id> {
 impl<Id: Clone + PartialEq> ReplicaSets<Id> {
     /// `last_known` matters only if `isr` is empty.
     pub fn new(isr: Vec<Id>, elr: Vec<Id>, last_known: Vec<Id>, min_isr: usize) -> Self {
-        Self {
-            isr,
-            elr,
-            last_known,
-            min_isr: min_isr.max(1),
-        }
+        Self { isr, elr, last_known, min_isr: min_isr.max(1) }
     }
 
     /// Takes the replicas of fenced brokers out of the ISR.

@@ -26,26 +26,16 @@ pub(super) struct Handover {
 
 impl Handover {
     pub(super) const fn by_command(load_ms: u32) -> Self {
-        Self {
-            because: Cause::Command,
-            rule: RuleId::Outside,
-            load_ms,
-        }
+        Self { because: Cause::Command, rule: RuleId::Outside, load_ms }
     }
 }
 
 impl Cluster {
     pub(super) fn add(&mut self, broker: &str) -> Result<(), ModelError> {
         if self.brokers.contains_key(broker) {
-            return Err(ModelError::BrokerExists {
-                broker: broker.to_owned(),
-            });
+            return Err(ModelError::BrokerExists { broker: broker.to_owned() });
         }
-        within(
-            "brokers",
-            u64_of(self.brokers.len()) + 1,
-            BROKERS_MAX.into(),
-        )?;
+        within("brokers", u64_of(self.brokers.len()) + 1, BROKERS_MAX.into())?;
         let id: Arc<str> = Arc::from(broker);
         self.removed.remove(&id);
         self.brokers.insert(id.clone(), Broker::new(self.config));
@@ -58,10 +48,7 @@ impl Cluster {
         if self.brokers.get(id).is_some_and(|broker| broker.up) {
             self.shut_down(id);
         }
-        let session_end = self
-            .brokers
-            .remove(id)
-            .and_then(|broker| broker.session_end);
+        let session_end = self.brokers.remove(id).and_then(|broker| broker.session_end);
         self.out.timers.cancel(session_end);
         self.elect(&self.led_by(id), None, &Handover::by_command(0));
         // `ReplicationControlManager.handleBrokerUnregistered`.
@@ -102,8 +89,7 @@ impl Cluster {
             broker.demoted = false;
         }
         self.emit_external(Some(id), EventKind::BrokerStopped);
-        self.out
-            .close_connections(self.now, id, &Cause::Command, rules::CONNECTION);
+        self.out.close_connections(self.now, id, &Cause::Command, rules::CONNECTION);
         let Some(broker) = self.brokers.get_mut(id) else {
             return;
         };
@@ -116,9 +102,7 @@ impl Cluster {
         let is_external = |timer: &BrokerTimer| {
             matches!(timer.kind, TimerKind::Arrival(_) | TimerKind::BrokerSession)
         };
-        self.out
-            .timers
-            .retain(|timer| timer.broker != *id || is_external(timer));
+        self.out.timers.retain(|timer| timer.broker != *id || is_external(timer));
         if self.elections == Elections::Manual {
             self.elect(&led, None, &Handover::by_command(0));
         }
@@ -159,9 +143,7 @@ impl Cluster {
         }
         let fenced = std::mem::take(&mut broker.coordinator.fenced);
         let is_up = broker.up;
-        self.out
-            .timers
-            .cancel(broker.session_end.take_if(|_| is_up));
+        self.out.timers.cancel(broker.session_end.take_if(|_| is_up));
         self.emit_external(Some(id), EventKind::BrokerRejoined);
         self.with_broker(id, Cause::Command, |coordinator, context, _| {
             for partition in fenced {
@@ -313,9 +295,7 @@ impl Cluster {
     }
 
     pub(super) fn led_by(&self, id: &Arc<str>) -> Vec<u32> {
-        let led = (0..)
-            .zip(self.leaders.iter())
-            .filter(|(_, leader)| leader.as_ref() == Some(id));
+        let led = (0..).zip(self.leaders.iter()).filter(|(_, leader)| leader.as_ref() == Some(id));
         led.map(|(partition, _)| partition).collect()
     }
 }

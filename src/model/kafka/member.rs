@@ -55,10 +55,7 @@ impl GroupContext<'_, '_> {
         joined: JoinGroupResponse,
         rule: &'static RuleRef,
     ) {
-        let parked = self
-            .group
-            .members
-            .change(member, |member| member.join.take());
+        let parked = self.group.members.change(member, |member| member.join.take());
         if let Some(parked) = parked.flatten() {
             self.respond_once(&parked, Response::JoinGroup(joined), rule);
         }
@@ -71,10 +68,7 @@ impl GroupContext<'_, '_> {
         synced: SyncGroupResponse,
         rule: &'static RuleRef,
     ) -> bool {
-        let parked = self
-            .group
-            .members
-            .change(member, |member| member.sync.take());
+        let parked = self.group.members.change(member, |member| member.sync.take());
         let Some(parked) = parked.flatten() else {
             return false;
         };
@@ -103,10 +97,7 @@ impl GroupContext<'_, '_> {
                 Some(member) if !member.is_kept_alive() => self.evict(id, rules::SESSION),
                 _ => return,
             }
-            if matches!(
-                self.group.state(),
-                GroupState::Stable | GroupState::CompletingRebalance
-            ) {
+            if matches!(self.group.state(), GroupState::Stable | GroupState::CompletingRebalance) {
                 return self.prepare_rebalance(rules::SESSION);
             }
         }
@@ -139,12 +130,7 @@ impl GroupContext<'_, '_> {
     }
 
     pub(super) fn emit_leader_change(&mut self, before: Option<Arc<str>>, rule: &'static RuleRef) {
-        if let Some(member) = self
-            .group
-            .leader
-            .clone()
-            .filter(|now| before.as_ref() != Some(now))
-        {
+        if let Some(member) = self.group.leader.clone().filter(|now| before.as_ref() != Some(now)) {
             self.emit(EventKind::LeaderChosen { member }, rule);
         }
     }

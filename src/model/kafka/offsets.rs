@@ -55,9 +55,7 @@ impl Shard {
     pub(super) fn is_subscribed(&self, id: &str, topic: &Arc<str>) -> bool {
         match self.consumer_group(id) {
             Some(group) => group.is_subscribed(topic),
-            None => self
-                .group(id)
-                .is_some_and(|group| group.is_subscribed(topic)),
+            None => self.group(id).is_some_and(|group| group.is_subscribed(topic)),
         }
     }
 }
@@ -68,18 +66,12 @@ pub(crate) fn offsets_stored<'o>(
     producer: Option<i64>,
 ) -> EventKind {
     EventKind::OffsetsStored {
-        offsets: offsets
-            .map(|(at, offset)| partition_offset(at, Some(offset.offset)))
-            .collect(),
+        offsets: offsets.map(|(at, offset)| partition_offset(at, Some(offset.offset))).collect(),
         producer,
     }
 }
 
 /// Converts a topic partition and offset to the form used in events.
 pub(crate) fn partition_offset(at: &Partition, offset: Option<i64>) -> PartitionOffset {
-    PartitionOffset {
-        topic: at.topic.clone(),
-        partition: at.partition,
-        offset,
-    }
+    PartitionOffset { topic: at.topic.clone(), partition: at.partition, offset }
 }

@@ -16,11 +16,7 @@ use crate::protocol::rules::RuleRef;
 impl GroupContext<'_, '_> {
     /// Starts a rebalance, or tries to complete the join phase of the current one.
     pub(crate) fn rebalance_or_complete(&mut self, rule: &'static RuleRef) {
-        if self
-            .group
-            .state()
-            .may_become(GroupState::PreparingRebalance)
-        {
+        if self.group.state().may_become(GroupState::PreparingRebalance) {
             self.prepare_rebalance(rule);
         } else {
             self.complete_if_all_joined();
@@ -53,9 +49,7 @@ impl GroupContext<'_, '_> {
     /// Clears all assignments and fails pending SyncGroup requests with `error`.
     pub(super) fn cancel_syncs(&mut self, error: ErrorCode, rule: &'static RuleRef) {
         for id in self.group.members.ids() {
-            self.group
-                .members
-                .change(&id, |member| member.assignment = Arc::default());
+            self.group.members.change(&id, |member| member.assignment = Arc::default());
             if self.complete_pending_sync(&id, SyncGroupResponse::error(error), rule) {
                 self.restart_session(&id, None);
             }
@@ -72,9 +66,7 @@ impl GroupContext<'_, '_> {
     }
 
     fn limit_join_phase(&mut self, at_least: u32, rule: &'static RuleRef) {
-        let due = TimerKind::JoinPhase {
-            group: self.group.id.clone(),
-        };
+        let due = TimerKind::JoinPhase { group: self.group.id.clone() };
         let timeout = self.group.rebalance_timeout_ms().max(at_least);
         self.end_join_phase_after(timeout, due, rule);
     }
@@ -92,12 +84,7 @@ impl GroupContext<'_, '_> {
     pub(crate) fn on_initial_delay_timeout(&mut self, step: u32, rest: u32) {
         if self.group.new_member_added && rest != 0 {
             self.group.new_member_added = false;
-            let next = self
-                .context
-                .env
-                .config
-                .group_initial_rebalance_delay_ms
-                .min(rest);
+            let next = self.context.env.config.group_initial_rebalance_delay_ms.min(rest);
             self.delay_join_phase(next, rest.saturating_sub(step));
         } else {
             self.complete_join_phase();
@@ -143,21 +130,12 @@ impl GroupContext<'_, '_> {
         for id in self.group.members.ids() {
             self.complete_pending_join(&id, self.join_response(&id), rules::JOIN_PHASE);
             self.restart_session(&id, None);
-            self.group
-                .members
-                .change(&id, |member| member.is_new = false);
+            self.group.members.change(&id, |member| member.is_new = false);
             self.group.unsynced.insert(id);
         }
-        let due = TimerKind::SyncDeadline {
-            group: self.group.id.clone(),
-        };
-        let timer = self
-            .context
-            .schedule(self.group.rebalance_timeout_ms(), due);
-        self.context
-            .out
-            .timers
-            .cancel(self.group.sync_timer.replace(timer));
+        let due = TimerKind::SyncDeadline { group: self.group.id.clone() };
+        let timer = self.context.schedule(self.group.rebalance_timeout_ms(), due);
+        self.context.out.timers.cancel(self.group.sync_timer.replace(timer));
     }
 
     pub(super) fn vote(&mut self) {
@@ -172,11 +150,7 @@ impl GroupContext<'_, '_> {
     fn ensure_joined_leader(&mut self) -> bool {
         let joined = |member: &&Member| member.join.is_some();
         let leader = self.group.leader.as_deref();
-        if leader
-            .and_then(|id| self.group.members.get(id))
-            .filter(joined)
-            .is_some()
-        {
+        if leader.and_then(|id| self.group.members.get(id)).filter(joined).is_some() {
             return true;
         }
         let Some(next) = self.group.members.iter().find(joined) else {
@@ -190,10 +164,8 @@ impl GroupContext<'_, '_> {
     /// Removes the members that have not sent SyncGroup in time, and rebalances.
     pub(crate) fn on_sync_timeout(&mut self) {
         self.group.sync_timer = None;
-        let is_waiting = matches!(
-            self.group.state(),
-            GroupState::CompletingRebalance | GroupState::Stable
-        );
+        let is_waiting =
+            matches!(self.group.state(), GroupState::CompletingRebalance | GroupState::Stable);
         if !is_waiting || self.group.unsynced.is_empty() {
             return;
         }

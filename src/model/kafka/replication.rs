@@ -30,11 +30,7 @@ pub(crate) enum Deferred {
     /// A request, with its response unless that also waits for other members.
     Request(InboundRequest, Option<HeldResponse>),
     /// The assignments in a leader's SyncGroup.
-    Assignments {
-        group: Arc<str>,
-        generation: i32,
-        assignments: BTreeMap<Arc<str>, Bytes>,
-    },
+    Assignments { group: Arc<str>, generation: i32, assignments: BTreeMap<Arc<str>, Bytes> },
     /// The new member id of a static member in a Stable classic group.
     StaticReplacement(Arc<str>, StaticReplacement),
     /// The timeout of a consumer group's member, with the epoch at which its timer started.
@@ -120,10 +116,7 @@ impl Coordinator {
             _ => None,
         };
         let timers = &mut context.out.timers;
-        let operations: Vec<_> = timers
-            .iter()
-            .filter_map(|(_, timer)| waiting(timer))
-            .collect();
+        let operations: Vec<_> = timers.iter().filter_map(|(_, timer)| waiting(timer)).collect();
         timers.retain(|timer| waiting(timer).is_none());
         for operation in operations {
             let answered = context.out.answers.len();
@@ -147,11 +140,7 @@ impl Coordinator {
                 (Ok(()), None) => {}
                 (Err(error), response) => self.fail_request(context, &request, response, error),
             },
-            Deferred::Assignments {
-                group,
-                generation,
-                assignments,
-            } => {
+            Deferred::Assignments { group, generation, assignments } => {
                 shard.complete_group_write(&group, context, |handler| {
                     handler.on_assignments_written(generation, &assignments, result)
                 });

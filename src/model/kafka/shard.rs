@@ -33,10 +33,7 @@ pub(crate) struct Shard {
 impl Shard {
     /// Creates a shard that has not loaded its partition yet.
     pub(crate) fn of(store: Store) -> Self {
-        Self {
-            store,
-            ..Self::default()
-        }
+        Self { store, ..Self::default() }
     }
 
     pub(crate) const fn is_loaded(&self) -> bool {
@@ -88,17 +85,10 @@ impl Shard {
     pub(crate) fn topic_deleted(&mut self, context: &mut HandlerContext<'_>, topic: &str) {
         for group in self.store.groups_with_offsets() {
             let visible = self.store.offsets(&group);
-            let pending = self
-                .store
-                .pending(&group)
-                .into_iter()
-                .flat_map(|(_, offsets)| offsets.keys());
-            let all: Vec<_> = visible
-                .keys()
-                .chain(pending)
-                .filter(|at| *at.topic == *topic)
-                .cloned()
-                .collect();
+            let pending =
+                self.store.pending(&group).into_iter().flat_map(|(_, offsets)| offsets.keys());
+            let all: Vec<_> =
+                visible.keys().chain(pending).filter(|at| *at.topic == *topic).cloned().collect();
             let removed: Vec<_> = all
                 .iter()
                 .filter(|at| self.store.remove_offset(&group, at))
@@ -132,10 +122,8 @@ impl Shard {
         self.reload_committed_groups();
         for group in self.store.load() {
             let id = group.id.clone();
-            let what = EventKind::GroupLoaded {
-                state: group.state(),
-                generation: group.generation,
-            };
+            let what =
+                EventKind::GroupLoaded { state: group.state(), generation: group.generation };
             context.emit(Some(&id), what, rules::LOAD);
             self.insert_classic_group(context, group);
             self.with_group(&id, context, |handler| {
@@ -226,13 +214,7 @@ impl Shard {
     /// Schedules the retention check at the next multiple of its interval since loading, if there
     /// are groups.
     pub(super) fn schedule_expiry(&mut self, context: &mut HandlerContext<'_>) {
-        let interval = u64::from(
-            context
-                .env
-                .config
-                .offsets_retention_check_interval_ms
-                .max(1),
-        );
+        let interval = u64::from(context.env.config.offsets_retention_check_interval_ms.max(1));
         let has_groups = self.group_ids().next().is_some();
         if let (Some(loaded), None, true) = (self.loaded, self.expiry, has_groups) {
             let rest = interval - (context.now - loaded) % interval;

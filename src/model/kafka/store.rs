@@ -83,10 +83,7 @@ impl Store {
 
     /// Writes a group metadata record.
     pub(crate) fn put_group(&mut self, group: &Group, assignments: BTreeMap<Arc<str>, Bytes>) {
-        let record = GroupRecord {
-            group: group.clone(),
-            assignments,
-        };
+        let record = GroupRecord { group: group.clone(), assignments };
         Arc::make_mut(&mut self.consumer_groups).remove(&group.id);
         let groups = Arc::make_mut(&mut self.groups);
         groups.insert(group.id.clone(), Some(Arc::new(record)));
@@ -116,9 +113,7 @@ impl Store {
         let stored = match producer {
             None => self.visible(group),
             Some(producer) => {
-                let of_producer = Arc::make_mut(&mut self.pending)
-                    .entry(producer)
-                    .or_default();
+                let of_producer = Arc::make_mut(&mut self.pending).entry(producer).or_default();
                 of_producer.entry(group.clone()).or_default()
             }
         };
@@ -186,20 +181,14 @@ impl Store {
 
     /// Returns whether a classic group's latest record is the one that it has in `earlier`.
     pub(crate) fn has_same_record(&self, earlier: &Self, group: &str) -> bool {
-        let record = |store: &Self| {
-            store
-                .groups
-                .get(group)
-                .map(|record| record.as_ref().map(Arc::as_ptr))
-        };
+        let record =
+            |store: &Self| store.groups.get(group).map(|record| record.as_ref().map(Arc::as_ptr));
         record(self) == record(earlier)
     }
 
     /// Returns whether there are records above the high watermark.
     pub(crate) fn has_uncommitted(&self) -> bool {
-        self.committed
-            .as_ref()
-            .is_some_and(|committed| committed.position() < self.position)
+        self.committed.as_ref().is_some_and(|committed| committed.position() < self.position)
     }
 
     /// Returns a group's committed offsets.
@@ -210,9 +199,7 @@ impl Store {
     /// Returns a group's pending transactional offsets, by producer id.
     pub(crate) fn pending(&self, group: &str) -> Vec<(i64, &Offsets)> {
         let producers = self.pending.iter();
-        producers
-            .filter_map(|(producer, groups)| Some((*producer, groups.get(group)?)))
-            .collect()
+        producers.filter_map(|(producer, groups)| Some((*producer, groups.get(group)?))).collect()
     }
 
     /// Returns whether the group has a pending transactional offset for the partition.
@@ -263,10 +250,7 @@ impl GroupRecord {
             return group;
         };
         for member in stored.members.iter() {
-            let only = Protocol {
-                name: protocol.clone(),
-                metadata: member.metadata(protocol),
-            };
+            let only = Protocol { name: protocol.clone(), metadata: member.metadata(protocol) };
             let assignment = self.assignments.get(&member.id).cloned();
             let restored = Member {
                 protocols: Arc::from([only]),

@@ -9,9 +9,7 @@ use crate::protocol::event::Cause;
 
 impl Cluster {
     pub(super) fn fire(&mut self, timer: BrokerTimer) {
-        let because = Cause::Timer {
-            timer: timer.kind.describe().0,
-        };
+        let because = Cause::Timer { timer: timer.kind.describe().0 };
         match timer.kind {
             TimerKind::Arrival(request) => return self.deliver(&timer.broker, *request),
             TimerKind::BrokerSession => self.on_session_end(&timer.broker, &because),

@@ -31,10 +31,7 @@ struct History {
 
 impl TopicMetadata {
     pub(crate) fn new(counts: Topics) -> Self {
-        Self {
-            counts: Arc::new(counts),
-            ..Self::default()
-        }
+        Self { counts: Arc::new(counts), ..Self::default() }
     }
 
     /// Returns the id of an existing topic.
@@ -91,10 +88,7 @@ impl Cluster {
     ) -> Result<(), ModelError> {
         let had = self.topics.counts.get(topic).copied();
         if had.is_some() == create {
-            return Err(ModelError::Topic {
-                topic: topic.to_owned(),
-                exists: create,
-            });
+            return Err(ModelError::Topic { topic: topic.to_owned(), exists: create });
         }
         let had = had.unwrap_or_default();
         if partitions <= had {
@@ -112,23 +106,13 @@ impl Cluster {
 
     pub(super) fn delete_topic(&mut self, topic: &str) -> Result<(), ModelError> {
         if Arc::make_mut(&mut self.topics).remove(topic).is_none() {
-            return Err(ModelError::Topic {
-                topic: topic.to_owned(),
-                exists: false,
-            });
+            return Err(ModelError::Topic { topic: topic.to_owned(), exists: false });
         }
-        let what = EventKind::TopicChanged {
-            topic: Arc::from(topic),
-            partitions: 0,
-        };
+        let what = EventKind::TopicChanged { topic: Arc::from(topic), partitions: 0 };
         self.emit_external(None, what);
         let ids: Vec<_> = self.brokers.keys().cloned().collect();
         for id in ids {
-            if self
-                .brokers
-                .get(&id)
-                .is_some_and(|broker| broker.isolated.is_some())
-            {
+            if self.brokers.get(&id).is_some_and(|broker| broker.isolated.is_some()) {
                 continue;
             }
             self.with_broker(&id, Cause::TopicEvent, |coordinator, context, _| {

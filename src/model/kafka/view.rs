@@ -45,10 +45,7 @@ impl Cluster {
 
     /// Returns the topics and their partition counts, sorted by name.
     pub fn topics(&self) -> impl Iterator<Item = (&Arc<str>, u32)> {
-        self.topics
-            .counts
-            .iter()
-            .map(|(topic, partitions)| (topic, *partitions))
+        self.topics.counts.iter().map(|(topic, partitions)| (topic, *partitions))
     }
 
     /// Returns the id of an existing topic.
@@ -66,9 +63,7 @@ impl Cluster {
     /// Returns whether the broker is barred from leading partitions until it restarts.
     #[must_use]
     pub fn is_demoted(&self, broker: &str) -> bool {
-        self.brokers
-            .get(broker)
-            .is_some_and(|broker| broker.demoted)
+        self.brokers.get(broker).is_some_and(|broker| broker.demoted)
     }
 
     /// Returns the number of requests awaiting a response.
@@ -98,9 +93,7 @@ impl Cluster {
     /// Returns the replicas of an offsets partition, with the preferred leader first.
     #[must_use]
     pub fn replicas(&self, partition: u32) -> &[Arc<str>] {
-        self.replicas
-            .get(usize_of(partition))
-            .map_or(&[], Vec::as_slice)
+        self.replicas.get(usize_of(partition)).map_or(&[], Vec::as_slice)
     }
 
     /// The ISR and ELR of an offsets partition.
@@ -201,9 +194,7 @@ impl<'g> GroupView<'g> {
     #[must_use]
     pub fn pending_members(&self) -> Vec<Arc<str>> {
         let pending = self.classic().into_iter();
-        pending
-            .flat_map(|group| group.pending.keys().cloned())
-            .collect()
+        pending.flat_map(|group| group.pending.keys().cloned()).collect()
     }
 }
 
@@ -273,9 +264,7 @@ impl ResidentGroup for GroupView<'_> {
     }
 
     fn joined_members(&self) -> Vec<JoinedMember> {
-        self.classic()
-            .map(Group::leader_member_list)
-            .unwrap_or_default()
+        self.classic().map(Group::leader_member_list).unwrap_or_default()
     }
 
     fn assignments(&self) -> BTreeMap<Arc<str>, Bytes> {
@@ -295,15 +284,10 @@ impl ResidentGroup for GroupView<'_> {
 
     fn pending_offsets(&self) -> Vec<(i64, Vec<PartitionOffset>)> {
         let producers = self.store.pending(self.id()).into_iter();
-        producers
-            .map(|(producer, offsets)| (producer, all(offsets)))
-            .collect()
+        producers.map(|(producer, offsets)| (producer, all(offsets))).collect()
     }
 }
 
 fn all(offsets: &Offsets) -> Vec<PartitionOffset> {
-    offsets
-        .iter()
-        .map(|(at, offset)| partition_offset(at, Some(offset.offset)))
-        .collect()
+    offsets.iter().map(|(at, offset)| partition_offset(at, Some(offset.offset))).collect()
 }

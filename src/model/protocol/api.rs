@@ -754,9 +754,7 @@ impl Response {
 
 fn first(errors: impl IntoIterator<Item = ErrorCode>) -> ErrorCode {
     let mut errors = errors.into_iter();
-    errors
-        .find(|error| *error != ErrorCode::None)
-        .unwrap_or(ErrorCode::None)
+    errors.find(|error| *error != ErrorCode::None).unwrap_or(ErrorCode::None)
 }
 
 impl JoinGroupResponse {
@@ -780,11 +778,6 @@ impl SyncGroupResponse {
     /// Builds an error response.
     #[must_use]
     pub fn error(error_code: ErrorCode) -> Self {
-        Self {
-            error_code,
-            protocol_type: None,
-            protocol_name: None,
-            assignment: Arc::default(),
-        }
+        Self { error_code, protocol_type: None, protocol_name: None, assignment: Arc::default() }
     }
 }

@@ -119,14 +119,9 @@ impl Subscription {
             } else {
                 Partitions::new()
             },
-            generation_id: if version >= 2 {
-                from.int32("generationId")?.max(-1)
-            } else {
-                -1
-            },
+            generation_id: if version >= 2 { from.int32("generationId")?.max(-1) } else { -1 },
             rack_id: if version >= 3 {
-                from.nullable_text("rackId")?
-                    .filter(|rack| !rack.is_empty())
+                from.nullable_text("rackId")?.filter(|rack| !rack.is_empty())
             } else {
                 None
             },
@@ -225,9 +220,7 @@ impl Writer {
         for (topic, partitions) in topics {
             self.text(topic);
             self.count(partitions.len());
-            partitions
-                .iter()
-                .for_each(|partition| self.int32(*partition));
+            partitions.iter().for_each(|partition| self.int32(*partition));
         }
     }
 }
@@ -236,26 +229,20 @@ pub(crate) struct Reader<'b>(pub(crate) &'b [u8]);
 
 impl<'b> Reader<'b> {
     fn take(&mut self, length: usize, field: &'static str) -> Result<&'b [u8], ProtocolError> {
-        let (taken, rest) = self
-            .0
-            .split_at_checked(length)
-            .ok_or(ProtocolError::CutShort { field })?;
+        let (taken, rest) =
+            self.0.split_at_checked(length).ok_or(ProtocolError::CutShort { field })?;
         self.0 = rest;
         Ok(taken)
     }
 
     fn int16(&mut self, field: &'static str) -> Result<i16, ProtocolError> {
         let bytes = self.take(2, field)?.try_into();
-        bytes
-            .map(i16::from_be_bytes)
-            .map_err(|_| ProtocolError::CutShort { field })
+        bytes.map(i16::from_be_bytes).map_err(|_| ProtocolError::CutShort { field })
     }
 
     pub(crate) fn int32(&mut self, field: &'static str) -> Result<i32, ProtocolError> {
         let bytes = self.take(4, field)?.try_into();
-        bytes
-            .map(i32::from_be_bytes)
-            .map_err(|_| ProtocolError::CutShort { field })
+        bytes.map(i32::from_be_bytes).map_err(|_| ProtocolError::CutShort { field })
     }
 
     fn version(&mut self) -> Result<i16, ProtocolError> {
@@ -272,8 +259,7 @@ impl<'b> Reader<'b> {
             return Ok(None);
         };
         let text = std::str::from_utf8(self.take(length, field)?);
-        text.map(|text| Some(text.to_owned()))
-            .map_err(|_| ProtocolError::Text { field })
+        text.map(|text| Some(text.to_owned())).map_err(|_| ProtocolError::Text { field })
     }
 
     fn text(&mut self, field: &'static str) -> Result<String, ProtocolError> {
@@ -309,9 +295,7 @@ impl<'b> Reader<'b> {
             Ok((topic, from.list(field, |from| from.int32(field))?))
         })?;
         let topics = grouped(all).into_iter();
-        Ok(topics
-            .map(|(topic, partitions)| (topic, partitions.concat()))
-            .collect())
+        Ok(topics.map(|(topic, partitions)| (topic, partitions.concat())).collect())
     }
 }
 
@@ -330,10 +314,7 @@ mod tests {
             rack_id: Some("r1".to_owned()),
         };
         for version in 0..=3 {
-            let written = Subscription {
-                version,
-                ..full.clone()
-            };
+            let written = Subscription { version, ..full.clone() };
             let read = Subscription::decode(&written.encode()).unwrap();
             let expected = Subscription {
                 version,
@@ -347,25 +328,16 @@ mod tests {
                 ..full.clone()
             };
             assert_eq!(read, expected);
-            assert_eq!(
-                Subscription::topics(&written.encode()).unwrap(),
-                full.topics
-            );
+            assert_eq!(Subscription::topics(&written.encode()).unwrap(), full.topics);
         }
     }
 
     #[test]
     fn decode_errors_name_the_field() {
-        assert_eq!(
-            Subscription::decode(b"m1"),
-            Err(ProtocolError::CutShort { field: "topics" })
-        );
+        assert_eq!(Subscription::decode(b"m1"), Err(ProtocolError::CutShort { field: "topics" }));
         assert_eq!(
             Assignment::decode(&[0, 0, 255, 255, 255, 255]),
-            Err(ProtocolError::Length {
-                field: "assignedPartitions",
-                length: -1
-            })
+            Err(ProtocolError::Length { field: "assignedPartitions", length: -1 })
         );
         assert_eq!(
             Subscription::decode(&[0, 0, 127, 255, 255, 255]),

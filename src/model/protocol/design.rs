@@ -121,10 +121,7 @@ impl Rules {
     /// A release without a change.
     #[must_use]
     pub fn of(version: Version) -> Self {
-        Self {
-            version,
-            ..Self::default()
-        }
+        Self { version, ..Self::default() }
     }
 
     /// Its release without its changes.

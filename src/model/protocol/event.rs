@@ -72,11 +72,7 @@ impl From<Event> for ClusterEvent {
     TS,
 )]
 #[strum_discriminants(name(EventName), derive(strum::EnumMessage, strum::VariantArray))]
-#[serde(
-    tag = "what",
-    rename_all = "camelCase",
-    rename_all_fields = "camelCase"
-)]
+#[serde(tag = "what", rename_all = "camelCase", rename_all_fields = "camelCase")]
 pub enum EventKind {
     /// Both: A broker started with empty memory.
     BrokerStarted,
@@ -547,11 +543,7 @@ pub enum RejectionReason {
     BorshDeserialize,
     TS,
 )]
-#[serde(
-    tag = "cause",
-    rename_all = "camelCase",
-    rename_all_fields = "camelCase"
-)]
+#[serde(tag = "cause", rename_all = "camelCase", rename_all_fields = "camelCase")]
 pub enum Cause {
     /// An external command.
     Command,
@@ -654,13 +646,9 @@ mod tests {
             to: MemberState::Leaving,
             epoch: 1,
         };
-        let loaded = EventKind::GroupLoaded {
-            state: GroupState::PreparingRebalance,
-            generation: 1,
-        };
-        let converted = EventKind::GroupConverted {
-            to: GroupType::Consumer,
-        };
+        let loaded =
+            EventKind::GroupLoaded { state: GroupState::PreparingRebalance, generation: 1 };
+        let converted = EventKind::GroupConverted { to: GroupType::Consumer };
         for (what, field, name) in [
             (answered(Some(ApiKey::JoinGroup)), "api", "JoinGroup"),
             (answered(None), "api", ""),
@@ -670,9 +658,7 @@ mod tests {
         ] {
             assert_eq!(serde_json::json!(what)[field], name);
         }
-        let because = Cause::Timer {
-            timer: Timer::MaxPollInterval,
-        };
+        let because = Cause::Timer { timer: Timer::MaxPollInterval };
         assert_eq!(serde_json::json!(because)["timer"], "max-poll-interval");
     }
 }

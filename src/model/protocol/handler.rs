@@ -107,11 +107,7 @@ pub(crate) struct Rejection {
 
 impl Rejection {
     pub(crate) const fn new(error: ErrorCode, rule: &'static RuleRef) -> Self {
-        Self {
-            error,
-            rule,
-            inputs: Vec::new(),
-        }
+        Self { error, rule, inputs: Vec::new() }
     }
 
     /// Records a value on which the rule decided.
@@ -299,10 +295,7 @@ impl<BrokerTimer> Outbox<BrokerTimer> {
     /// Returns 128 pseudo-random bits for the next member id, derived from the seed and a counter.
     pub(crate) const fn random(&mut self) -> (u64, u64) {
         self.member_ids += 1;
-        (
-            split_mix(self.seed, self.member_ids),
-            split_mix(self.member_ids, self.seed),
-        )
+        (split_mix(self.seed, self.member_ids), split_mix(self.member_ids, self.seed))
     }
 }
 

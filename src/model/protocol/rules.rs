@@ -382,10 +382,7 @@ mod tests {
     #[test]
     fn variants_round_trip_and_the_first_is_the_default() {
         for rule in RULES {
-            assert_eq!(
-                Rules::default().get(rule.id),
-                rule.variants.first().copied()
-            );
+            assert_eq!(Rules::default().get(rule.id), rule.variants.first().copied());
             for variant in rule.variants {
                 let mut rules = Rules::default();
                 assert_eq!(rules.set(rule.id, variant), Some(()));

@@ -74,13 +74,7 @@ impl EventKind {
         match self {
             Self::GroupEpochBumped { epoch } => write!(f, " epoch={epoch}"),
             Self::TargetAssigned { epoch, assignor } => write!(f, " {assignor} epoch={epoch}"),
-            Self::MemberReconciled {
-                member,
-                epoch,
-                state,
-                partitions: assigned,
-                revoking,
-            } => {
+            Self::MemberReconciled { member, epoch, state, partitions: assigned, revoking } => {
                 write!(f, " {} {state} epoch={epoch}", token(member))?;
                 partitions(f, assigned)?;
                 f.write_str(if revoking.is_empty() { "" } else { " revoking" })?;
@@ -89,9 +83,7 @@ impl EventKind {
             Self::StaticMemberLeft { member } => write!(f, " {}", token(member)),
             Self::RegexResolved { regex, topics } => {
                 write!(f, " regex={}", token(regex))?;
-                topics
-                    .iter()
-                    .try_for_each(|topic| write!(f, " {}", token(topic)))
+                topics.iter().try_for_each(|topic| write!(f, " {}", token(topic)))
             }
             Self::GroupConverted { to } => write!(f, " to={to}"),
             _ => self.group_details(f),
@@ -101,12 +93,7 @@ impl EventKind {
     /// Writes the details of coordinator and client events.
     fn group_details(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Answered {
-                request,
-                api,
-                error,
-                inputs,
-            } => {
+            Self::Answered { request, api, error, inputs } => {
                 let api = api.map_or("", ApiKey::as_str);
                 write!(f, " {api} {} {error}", token(request))?;
                 for (name, value) in &inputs.0 {
@@ -123,11 +110,9 @@ impl EventKind {
             Self::Parked { request, api } | Self::RequestForgotten { request, api } => {
                 write!(f, " {api} {}", token(request))
             }
-            Self::StateChanged {
-                from,
-                to,
-                generation,
-            } => write!(f, " {from} -> {to} generation={generation}"),
+            Self::StateChanged { from, to, generation } => {
+                write!(f, " {from} -> {to} generation={generation}")
+            }
             Self::MemberReplaced { old, member } => {
                 write!(f, " {} old={}", token(member), token(old))
             }
@@ -146,23 +131,15 @@ impl EventKind {
                 let end = if *commit { "commit" } else { "abort" };
                 write!(f, " {end} producer={}", producer.unwrap_or_default())
             }
-            Self::TransactionChanged {
-                transaction,
-                from,
-                to,
-                epoch,
-            } => write!(f, " {} {from} -> {to} epoch={epoch}", token(transaction)),
+            Self::TransactionChanged { transaction, from, to, epoch } => {
+                write!(f, " {} {from} -> {to} epoch={epoch}", token(transaction))
+            }
             Self::GroupLoaded { state, generation } => {
                 write!(f, " {state} generation={generation}")
             }
             Self::OffsetsLeaderChanged { partitions, to } => {
                 let partitions: Vec<_> = partitions.iter().map(u32::to_string).collect();
-                write!(
-                    f,
-                    " {} to={}",
-                    partitions.join(","),
-                    token_or_none(to.as_deref())
-                )
+                write!(f, " {} to={}", partitions.join(","), token_or_none(to.as_deref()))
             }
             Self::CoordinatorFound { by } | Self::CoordinatorLost { by } => {
                 write!(f, " by={}", token(by))
@@ -178,14 +155,9 @@ impl EventKind {
             Self::ClientStateChanged { from, to, epoch } => {
                 write!(f, " {from} -> {to} epoch={epoch}")
             }
-            Self::ClientMisconfigured {
-                setting,
-                value,
-                session_timeout_ms,
-            } => write!(
-                f,
-                " {setting}={value} session.timeout.ms={session_timeout_ms}"
-            ),
+            Self::ClientMisconfigured { setting, value, session_timeout_ms } => {
+                write!(f, " {setting}={value} session.timeout.ms={session_timeout_ms}")
+            }
             Self::ClientAssigned { partitions: all }
             | Self::ClientAssignmentRejected { partitions: all }
             | Self::ClientOffsetMissing { partitions: all }
@@ -223,9 +195,7 @@ impl fmt::Display for Cause {
 /// break the token or the line is quoted and escaped.
 fn token(name: &str) -> Cow<'_, str> {
     let plain = !name.is_empty()
-        && name
-            .chars()
-            .all(|c| c.is_alphanumeric() || matches!(c, '.' | '_' | '-' | '/' | '*'));
+        && name.chars().all(|c| c.is_alphanumeric() || matches!(c, '.' | '_' | '-' | '/' | '*'));
     if plain {
         return name.into();
     }
@@ -260,10 +230,7 @@ mod tests {
             broker: Some("kaas-1".into()),
             client: None,
             group: Some("a b\"\n\u{202e}x".into()),
-            what: EventKind::GroupLost {
-                to: None,
-                version: 7,
-            },
+            what: EventKind::GroupLost { to: None, version: 7 },
             because: Cause::Applied { version: 7 },
             rule: RuleId::Sweep,
         };

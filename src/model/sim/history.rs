@@ -182,8 +182,7 @@ impl<Entry: Replay> History<Entry> {
     /// The replay cost after which the next checkpoint is due.
     fn interval(&self) -> u64 {
         let for_clients = COST_PER_CLIENT * u64_of(self.head.clients().count());
-        self.checkpoint_interval
-            .max(for_clients.min(CLIENTS_INTERVAL_MAX))
+        self.checkpoint_interval.max(for_clients.min(CLIENTS_INTERVAL_MAX))
     }
 
     /// Keeps the head as the state at the cursor.
@@ -191,10 +190,7 @@ impl<Entry: Replay> History<Entry> {
         let position = self.cursor();
         self.cost_since_checkpoint = 0;
         self.checkpoints.pop_if(|last| last.position == position);
-        self.checkpoints.push(Checkpoint {
-            position,
-            state: Arc::new(self.head.clone()),
-        });
+        self.checkpoints.push(Checkpoint { position, state: Arc::new(self.head.clone()) });
         if self.checkpoints.len() > CHECKPOINTS_MAX {
             self.checkpoint_interval = 2 * self.interval();
             self.checkpoints = self.checkpoints.drain(..).step_by(2).collect();
@@ -204,19 +200,15 @@ impl<Entry: Replay> History<Entry> {
     fn discard_undone(&mut self) {
         self.stack.discard_undone();
         let end = self.cursor();
-        self.checkpoints
-            .retain(|checkpoint| checkpoint.position <= end);
+        self.checkpoints.retain(|checkpoint| checkpoint.position <= end);
     }
 
     /// Replays up to a position, from the nearest checkpoint or from a nearer `known` state.
     pub fn restore(&self, position: usize, known: Option<(usize, &Simulation)>) -> Simulation {
-        let checkpoint = self
-            .checkpoints
-            .iter()
-            .rfind(|checkpoint| checkpoint.position <= position);
-        let (from, state) = checkpoint.map_or((0, &self.start), |checkpoint| {
-            (checkpoint.position, &checkpoint.state)
-        });
+        let checkpoint =
+            self.checkpoints.iter().rfind(|checkpoint| checkpoint.position <= position);
+        let (from, state) = checkpoint
+            .map_or((0, &self.start), |checkpoint| (checkpoint.position, &checkpoint.state));
         let nearer = known.filter(|(known, _)| (from..=position).contains(known));
         let (from, state) = nearer.unwrap_or((from, state));
         let mut simulation = state.clone();

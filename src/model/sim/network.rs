@@ -84,12 +84,7 @@ impl Network {
     ) -> Result<(), ModelError> {
         let message = &request.message;
         if !request.drop_request {
-            self.send(
-                message.clone(),
-                request.group.clone(),
-                Some(request),
-                cluster,
-            )?;
+            self.send(message.clone(), request.group.clone(), Some(request), cluster)?;
         }
         if let Some(name) = &message.name {
             let exchange = Exchange {
@@ -113,9 +108,8 @@ impl Network {
         cluster: &mut dyn Cluster,
     ) -> Result<u64, ModelError> {
         let is_scripted = scripted.is_some();
-        let version = scripted
-            .and_then(|request| request.negotiated_version)
-            .unwrap_or(message.version);
+        let version =
+            scripted.and_then(|request| request.negotiated_version).unwrap_or(message.version);
         let sent = SentRequest {
             arrives_at: cluster.now().saturating_add(message.delay_ms),
             api: message.request.api(),
@@ -157,10 +151,7 @@ impl Network {
 
     pub(super) fn retain(&mut self, keep: &dyn Fn(&SentRequest) -> bool) {
         let kept: Vec<_> = self.requests().filter(|sent| keep(sent)).cloned().collect();
-        self.log = kept
-            .chunks(CHUNK_LEN)
-            .map(|chunk| Arc::new(chunk.to_vec()))
-            .collect();
+        self.log = kept.chunks(CHUNK_LEN).map(|chunk| Arc::new(chunk.to_vec())).collect();
     }
 
     /// All requests that were not dropped, oldest first.
@@ -188,14 +179,10 @@ impl Network {
         if latest.last()?.id == id {
             return Some((self.log.len() - 1, latest.len() - 1));
         }
-        let after = self
-            .log
-            .partition_point(|chunk| chunk.first().is_some_and(|first| first.id <= id));
+        let after =
+            self.log.partition_point(|chunk| chunk.first().is_some_and(|first| first.id <= id));
         let chunk = after.checked_sub(1)?;
-        let index = self
-            .log
-            .get(chunk)?
-            .binary_search_by_key(&id, |sent| sent.id);
+        let index = self.log.get(chunk)?.binary_search_by_key(&id, |sent| sent.id);
         Some((chunk, index.ok()?))
     }
 }

@@ -347,13 +347,10 @@ impl Simulation {
             client::Command::StartAll(_, count) => within("clients", (*count).into(), CLIENTS_MAX)?,
             _ if self.clients.get(id).is_some() => {}
             _ => {
-                return Err(ModelError::UnknownClient {
-                    client: id.to_owned(),
-                });
+                return Err(ModelError::UnknownClient { client: id.to_owned() });
             }
         }
-        self.clients
-            .apply_varying(id, command, percent, &metadata(&self.system));
+        self.clients.apply_varying(id, command, percent, &metadata(&self.system));
         Ok(())
     }
 
@@ -444,9 +441,5 @@ const DEADLINES_PER_PROJECTION: u64 = 1 << 14;
 
 fn metadata(system: &System) -> ClusterMetadata<'_> {
     let cluster = system.cluster();
-    ClusterMetadata {
-        now: cluster.now(),
-        topics: cluster.partition_counts(),
-        brokers: cluster,
-    }
+    ClusterMetadata { now: cluster.now(), topics: cluster.partition_counts(), brokers: cluster }
 }

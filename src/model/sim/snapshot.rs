@@ -82,18 +82,12 @@ impl Snapshot {
         let live = cluster.live_brokers();
         let mut groups = cluster.all_groups();
         // A client's group is listed even while no broker has it.
-        groups.extend(
-            clients
-                .iter()
-                .map(|(_, client)| client.settings().group.clone()),
-        );
+        groups.extend(clients.iter().map(|(_, client)| client.settings().group.clone()));
         let groups = groups.into_iter();
         Self {
             at: cluster.now(),
             brokers: brokers(system, &live),
-            groups: groups
-                .map(|id| GroupSnapshot::of(cluster, id, &live))
-                .collect(),
+            groups: groups.map(|id| GroupSnapshot::of(cluster, id, &live)).collect(),
             clients: clients.iter().map(ClientSnapshot::of).collect(),
             next: cluster.timers().map(Deadline::named).collect(),
         }
@@ -131,11 +125,7 @@ impl GroupSnapshot {
         let group = coordinator.as_ref().and_then(on);
         let group = group.as_deref();
         Self {
-            resident_on: live
-                .iter()
-                .filter(|broker| on(broker).is_some())
-                .cloned()
-                .collect(),
+            resident_on: live.iter().filter(|broker| on(broker).is_some()).cloned().collect(),
             state: group.map(|group| group.state().as_str()),
             group_type: group.map(|group| group.group_type()).unwrap_or_default(),
             generation_id: group.map_or(0, |group| group.generation()),

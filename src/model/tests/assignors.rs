@@ -46,12 +46,7 @@ fn only_a_cooperative_handover_takes_a_second_round() {
     let member = |id: &str, owned: i32| Member {
         id: id.into(),
         topics: vec!["t".into()],
-        owned: (0..owned)
-            .map(|partition| Partition {
-                topic: "t".into(),
-                partition,
-            })
-            .collect(),
+        owned: (0..owned).map(|partition| Partition { topic: "t".into(), partition }).collect(),
         ..Member::default()
     };
     let group = Group {
@@ -73,10 +68,7 @@ fn only_a_cooperative_handover_takes_a_second_round() {
 fn equal_kafka(assignor: Assignor, count: usize) {
     let mut cases: Vec<Case> = table(&format!("assignors/{}", assignor.as_str()));
     for newer in superseding(assignor) {
-        let case = cases
-            .iter_mut()
-            .find(|case| case.name == newer.name)
-            .unwrap();
+        let case = cases.iter_mut().find(|case| case.name == newer.name).unwrap();
         (case.assignment, case.error) = (newer.assignment, newer.error);
     }
     assert_eq!(cases.len(), count);
@@ -97,12 +89,7 @@ fn equal_kafka(assignor: Assignor, count: usize) {
             ));
         }
     }
-    assert!(
-        wrong.is_empty(),
-        "{} of {count} differ:\n{}",
-        wrong.len(),
-        wrong.join("\n")
-    );
+    assert!(wrong.is_empty(), "{} of {count} differ:\n{}", wrong.len(), wrong.join("\n"));
 }
 
 /// The result of a case that Kafka 4.4.0 answers differently from the table.
@@ -125,13 +112,7 @@ fn uniform_keeps_a_balanced_assignment() {
     let member = |id: &str, owned: &[i32]| Member {
         id: id.into(),
         topics: vec!["t".into()],
-        owned: owned
-            .iter()
-            .map(|&partition| Partition {
-                topic: "t".into(),
-                partition,
-            })
-            .collect(),
+        owned: owned.iter().map(|&partition| Partition { topic: "t".into(), partition }).collect(),
         ..Member::default()
     };
     let group = Group {
@@ -182,23 +163,12 @@ struct Given {
 impl Case {
     fn result(&self, assignor: Assignor) -> Result<(Shares, Shares), &'static str> {
         let group = self.group(assignor);
-        let placed = assignor
-            .assign(&group)
-            .map_err(|exception| exception.as_str())?;
-        let members = self
-            .members
-            .iter()
-            .map(|member| (member.member_id.clone(), BTreeMap::new()));
+        let placed = assignor.assign(&group).map_err(|exception| exception.as_str())?;
+        let members = self.members.iter().map(|member| (member.member_id.clone(), BTreeMap::new()));
         let (mut shares, mut withheld): (Shares, Shares) = (members.collect(), Shares::new());
         for placed in placed {
-            let to = if placed.why == Why::Withheld {
-                &mut withheld
-            } else {
-                &mut shares
-            };
-            let member = to
-                .entry(self.members[placed.member].member_id.clone())
-                .or_default();
+            let to = if placed.why == Why::Withheld { &mut withheld } else { &mut shares };
+            let member = to.entry(self.members[placed.member].member_id.clone()).or_default();
             let Partition { topic, partition } = placed.partition;
             member.entry(topic.to_string()).or_default().push(partition);
         }
@@ -209,13 +179,8 @@ impl Case {
         let mut group = Group::default();
         for (name, partitions) in &self.topics {
             let racks = self.partition_racks.get(name).into_iter().flatten();
-            let racks = racks.map(|racks| {
-                racks
-                    .iter()
-                    .flatten()
-                    .map(|rack| Arc::from(&**rack))
-                    .collect()
-            });
+            let racks =
+                racks.map(|racks| racks.iter().flatten().map(|rack| Arc::from(&**rack)).collect());
             let topic = Topic {
                 partitions: *partitions,
                 racks: racks.collect(),
@@ -223,11 +188,7 @@ impl Case {
             };
             group.topics.insert(Arc::from(&**name), topic);
         }
-        group.members = self
-            .members
-            .iter()
-            .map(|member| member.read(assignor))
-            .collect();
+        group.members = self.members.iter().map(|member| member.read(assignor)).collect();
         group
     }
 }
@@ -241,11 +202,7 @@ impl Given {
                 id: Arc::from(&*self.member_id),
                 instance,
                 rack: self.rack_id.as_deref().map(Arc::from),
-                topics: self
-                    .topics
-                    .iter()
-                    .map(|topic| Arc::from(&**topic))
-                    .collect(),
+                topics: self.topics.iter().map(|topic| Arc::from(&**topic)).collect(),
                 owned: self.owned(),
                 ..Member::default()
             };
@@ -260,24 +217,17 @@ impl Given {
                     bytes.truncate(bytes.len() - size_of::<i32>());
                     Some(bytes)
                 }
-                (generation, _) => user_data(
-                    assignor,
-                    generation.map(|_| &*owned),
-                    generation.unwrap_or(-1),
-                ),
+                (generation, _) => {
+                    user_data(assignor, generation.map(|_| &*owned), generation.unwrap_or(-1))
+                }
             },
             owned_partitions: if assignor == Assignor::CooperativeSticky {
                 let owned = self.owned_partitions.iter();
-                owned
-                    .map(|(topic, partitions)| (topic.clone(), numbers(partitions)))
-                    .collect()
+                owned.map(|(topic, partitions)| (topic.clone(), numbers(partitions))).collect()
             } else {
                 [].into_iter().collect()
             },
-            generation_id: self
-                .subscription_generation
-                .or(self.generation)
-                .unwrap_or(-1),
+            generation_id: self.subscription_generation.or(self.generation).unwrap_or(-1),
             rack_id: self.rack_id.clone(),
         };
         let read = Subscription::decode(&subscription.encode()).unwrap();
@@ -289,10 +239,7 @@ impl Given {
         let owned = topics.flat_map(|(topic, partitions)| {
             let topic: Arc<str> = Arc::from(&**topic);
             let partitions = numbers(partitions).into_iter();
-            partitions.map(move |partition| Partition {
-                topic: Arc::clone(&topic),
-                partition,
-            })
+            partitions.map(move |partition| Partition { topic: Arc::clone(&topic), partition })
         });
         owned.collect()
     }
@@ -304,9 +251,7 @@ fn numbers(partitions: &serde_json::Value) -> Vec<i32> {
 
 /// Kafka writes its ids in base64.
 fn uuid(id: &str) -> u128 {
-    let bytes = base64::engine::general_purpose::URL_SAFE_NO_PAD
-        .decode(id)
-        .unwrap();
+    let bytes = base64::engine::general_purpose::URL_SAFE_NO_PAD.decode(id).unwrap();
     u128::from_be_bytes(bytes.try_into().unwrap())
 }
 
@@ -321,23 +266,13 @@ fn consumer_protocol() {
             ("subscription", Some(bytes)) => {
                 assert_eq!(subscription_json(bytes), read, "{}", row.name);
                 if let Some(written) = &row.written {
-                    assert_eq!(
-                        &subscription(written, row.version).encode(),
-                        bytes,
-                        "{}",
-                        row.name
-                    );
+                    assert_eq!(&subscription(written, row.version).encode(), bytes, "{}", row.name);
                 }
             }
             ("assignment", Some(bytes)) => {
                 assert_eq!(assignment_json(bytes), read, "{}", row.name);
                 if let Some(written) = &row.written {
-                    assert_eq!(
-                        &assignment(written, row.version).encode(),
-                        bytes,
-                        "{}",
-                        row.name
-                    );
+                    assert_eq!(&assignment(written, row.version).encode(), bytes, "{}", row.name);
                 }
             }
             _ => assert_eq!(user_data_of(&row.name), bytes, "{}", row.name),
@@ -398,11 +333,7 @@ fn assignment(written: &serde_json::Value, version: i16) -> Assignment {
             None => partitions.push((topic.to_owned(), vec![number])),
         }
     }
-    Assignment {
-        version,
-        partitions,
-        user_data: written["userData"].as_str().map(unhex),
-    }
+    Assignment { version, partitions, user_data: written["userData"].as_str().map(unhex) }
 }
 
 fn assignment_json(bytes: &[u8]) -> serde_json::Value {
@@ -410,10 +341,7 @@ fn assignment_json(bytes: &[u8]) -> serde_json::Value {
         return serde_json::Value::Null;
     };
     let names = |(topic, numbers): &(String, Vec<i32>)| {
-        numbers
-            .iter()
-            .map(|number| format!("{topic}-{number}"))
-            .collect::<Vec<_>>()
+        numbers.iter().map(|number| format!("{topic}-{number}")).collect::<Vec<_>>()
     };
     let partitions: Vec<String> = read.partitions.iter().flat_map(names).collect();
     serde_json::json!({ "partitions": partitions, "userData": read.user_data.as_deref().map(hex) })
@@ -430,11 +358,9 @@ fn user_data_of(name: &str) -> Option<Vec<u8>> {
     };
     match name {
         "sticky-user-data-before-first-assignment" => user_data(Assignor::Sticky, None, -1),
-        "sticky-user-data-v1" => user_data(
-            Assignor::Sticky,
-            Some(&owned(&[("b", 1), ("a", 0), ("b", 0)])),
-            7,
-        ),
+        "sticky-user-data-v1" => {
+            user_data(Assignor::Sticky, Some(&owned(&[("b", 1), ("a", 0), ("b", 0)])), 7)
+        }
         "sticky-user-data-v1-nothing-owned" => user_data(Assignor::Sticky, Some(&[]), 3),
         "sticky-user-data-v0" => {
             // Only read: a member that claims these partitions without a generation.
@@ -448,10 +374,7 @@ fn user_data_of(name: &str) -> Option<Vec<u8>> {
                 rack_id: None,
             };
             let member = Member::read(Assignor::Sticky, Arc::from("m"), None, &subscription);
-            assert_eq!(
-                (member.owned, member.generation),
-                (owned(&[("a", 0), ("a", 2)]), -1)
-            );
+            assert_eq!((member.owned, member.generation), (owned(&[("a", 0), ("a", 2)]), -1));
             Some(bytes)
         }
         "cooperative-user-data-before-first-assignment" => {
@@ -464,9 +387,7 @@ fn user_data_of(name: &str) -> Option<Vec<u8>> {
 
 fn unhex(text: &str) -> Vec<u8> {
     let digits = text.as_bytes().chunks(2);
-    digits
-        .map(|pair| u8::from_str_radix(std::str::from_utf8(pair).unwrap(), 16).unwrap())
-        .collect()
+    digits.map(|pair| u8::from_str_radix(std::str::from_utf8(pair).unwrap(), 16).unwrap()).collect()
 }
 
 fn hex(bytes: &[u8]) -> String {

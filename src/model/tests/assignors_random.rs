@@ -73,10 +73,7 @@ fn claims_that_no_client_sends_end_in_an_answer_or_an_exception_of_kafka() {
             }
             tally.count_if(ClaimRule::ExceptionIsReported, result.is_err());
             assert_eq!(Report::of(assignor, &group).exception, result.clone().err());
-            let places = result
-                .unwrap_or_default()
-                .into_iter()
-                .map(|placed| placed.partition);
+            let places = result.unwrap_or_default().into_iter().map(|placed| placed.partition);
             let places: Vec<Partition> = places.collect();
             let distinct = places.iter().collect::<BTreeSet<_>>().len();
             // Where a partition that does not exist is claimed, Kafka itself gives others to two members.
@@ -98,21 +95,10 @@ fn group(random: &mut Random, alike: bool) -> Group {
     let with_racks = random.below(4) == 0;
     for topic in 0..random.below(4) {
         let partitions = random.below(9) as u32;
-        let racks = || {
-            (0..partitions)
-                .map(|partition| vec![rack(u64::from(partition))])
-                .collect()
-        };
+        let racks = || (0..partitions).map(|partition| vec![rack(u64::from(partition))]).collect();
         let racks = if with_racks { racks() } else { Vec::new() };
         let id = u128::from(random.below(1 << 40)) << 64;
-        group.topics.insert(
-            Arc::from(format!("t{topic}")),
-            Topic {
-                partitions,
-                racks,
-                id,
-            },
-        );
+        group.topics.insert(Arc::from(format!("t{topic}")), Topic { partitions, racks, id });
     }
     group = change(random, group, alike);
     group
@@ -171,28 +157,15 @@ fn settle(
 
 fn check(tally: &Tally<Rule>, assignor: Assignor, group: &Group, report: &Report, alike: bool) {
     assert_eq!(report.exception, None);
-    let read = group
-        .topics
-        .iter()
-        .filter(|(name, _)| subscribers(group, name).next().is_some());
+    let read = group.topics.iter().filter(|(name, _)| subscribers(group, name).next().is_some());
     let expected = read.flat_map(|(name, topic)| {
         (0..topic.partitions as i32).map(move |number| (&**name, number))
     });
-    let given = report
-        .partitions
-        .iter()
-        .map(|row| (&*row.topic, row.partition));
-    assert_eq!(
-        given.collect::<Vec<_>>(),
-        expected.collect::<Vec<_>>(),
-        "each once"
-    );
+    let given = report.partitions.iter().map(|row| (&*row.topic, row.partition));
+    assert_eq!(given.collect::<Vec<_>>(), expected.collect::<Vec<_>>(), "each once");
     for row in &report.partitions {
         tally.count(Rule::PartitionGoesToASubscriber);
-        assert!(
-            subscribers(group, &row.topic).any(|member| member.id == row.to),
-            "{row:?}"
-        );
+        assert!(subscribers(group, &row.topic).any(|member| member.id == row.to), "{row:?}");
         let holders = group.members.iter().filter(|member| {
             let own = member
                 .owned
@@ -208,11 +181,7 @@ fn check(tally: &Tally<Rule>, assignor: Assignor, group: &Group, report: &Report
     if matches!(assignor, Assignor::Range | Assignor::ServerRange) {
         let mut shares: BTreeMap<&str, BTreeMap<&str, u32>> = BTreeMap::new();
         for row in &report.partitions {
-            *shares
-                .entry(&row.topic)
-                .or_default()
-                .entry(&row.to)
-                .or_default() += 1;
+            *shares.entry(&row.topic).or_default().entry(&row.to).or_default() += 1;
         }
         for (topic, shares) in shares {
             tally.count(Rule::EachTopicIsSharedFairly);
@@ -221,28 +190,18 @@ fn check(tally: &Tally<Rule>, assignor: Assignor, group: &Group, report: &Report
             } else {
                 *shares.values().min().unwrap()
             };
-            assert!(
-                shares.values().max().unwrap() - least <= 1,
-                "{topic}: {shares:?}"
-            );
+            assert!(shares.values().max().unwrap() - least <= 1, "{topic}: {shares:?}");
         }
     } else if alike && report.totals.withheld == 0 {
         tally.count(Rule::AllPartitionsAreSharedFairly);
-        assert!(
-            report.totals.most - report.totals.least <= 1,
-            "{:?}",
-            report.totals
-        );
+        assert!(report.totals.most - report.totals.least <= 1, "{:?}", report.totals);
     }
     if alike
         && assignor == Assignor::Sticky
         && group.members.iter().all(|member| member.rack.is_none())
     {
         tally.count_if(Rule::StickyKeepsAllThatCanStay, report.totals.kept > 0);
-        assert_eq!(
-            report.totals.kept,
-            most_that_can_stay(group, report.totals.partitions)
-        );
+        assert_eq!(report.totals.kept, most_that_can_stay(group, report.totals.partitions));
     }
 }
 

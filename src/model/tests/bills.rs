@@ -99,12 +99,7 @@ fn run_steps(flavor: &str, mut steps: Vec<Value>, group: &str) -> RunReport {
     }
     let scenario = scenario::parse(&scenario.to_string()).unwrap();
     let report = scenario::run(&scenario, None);
-    assert_eq!(
-        report.outcome(),
-        Outcome::Passed,
-        "{}",
-        report.to_text("bill")
-    );
+    assert_eq!(report.outcome(), Outcome::Passed, "{}", report.to_text("bill"));
     report
 }
 
@@ -149,9 +144,7 @@ impl Cost {
 impl std::fmt::Display for Cost {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         let refusals = self.refusals.iter();
-        let refusals: Vec<_> = refusals
-            .map(|(error, times)| format!("{times} {error}"))
-            .collect();
+        let refusals: Vec<_> = refusals.map(|(error, times)| format!("{times} {error}")).collect();
         write!(
             f,
             "{} | {} ms | {} ms | {}",

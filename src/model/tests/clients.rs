@@ -25,10 +25,7 @@ fn clients_behave_like_java_consumers() {
                 let trace = Sha256::digest(report.trace().trim_end());
                 let hash: String = trace.iter().map(|byte| format!("{byte:02x}")).collect();
                 traces += &format!("{hash}  {}\n", stem(&file));
-                reports += &format!(
-                    "{}\n",
-                    serde_json::to_string(&report.summary(None)).unwrap()
-                );
+                reports += &format!("{}\n", serde_json::to_string(&report.summary(None)).unwrap());
                 let events = report.events.iter().filter(|event| event.client.is_some());
                 noticed += &format!("== {}\n", stem(&file));
                 noticed.extend(events.map(|event| format!("{event}\n")));
@@ -46,10 +43,7 @@ fn a_classic_consumer_needs_a_pattern_that_the_model_can_match() {
     let file = r#"{"scenario": 1, "name": "n", "title": "t", "flavor": "kaas", "steps": [
         {"client": "start", "id": "a", "group": "g", "regex": "(?!test-).*"}]}"#;
     let error = scenario::parse(file).unwrap_err().to_string();
-    assert!(
-        error.contains("steps[0].regex") && error.contains("lookaround"),
-        "{error}"
-    );
+    assert!(error.contains("steps[0].regex") && error.contains("lookaround"), "{error}");
 }
 
 #[test]

@@ -87,10 +87,8 @@ fn disturbed_group(seed: u64) -> Scenario {
 }
 
 fn start(random: &mut Random, id: &str) -> Value {
-    let (setting, value) = random.one_of(&[
-        ("groupProtocol", "consumer"),
-        ("assignor", "cooperative-sticky"),
-    ]);
+    let (setting, value) =
+        random.one_of(&[("groupProtocol", "consumer"), ("assignor", "cooperative-sticky")]);
     json!({
         "client": "start", "id": id, "group": "g", setting: value, "maxPollIntervalMs": 20_000,
         "pollMs": random.one_of(&[0, 700, 6_000]), "autoCommitIntervalMs": random.one_of(&[None, Some(5_000)]),
@@ -103,10 +101,7 @@ fn disturbance(random: &mut Random) -> [Value; 2] {
     let (id, broker) = (random.one_of(&IDS), random.one_of(&["b0", "b1"]));
     let heal = json!({"cluster": "heal"});
     match random.below(6) {
-        0 => [
-            json!({"client": random.one_of(&["stop", "crash"]), "id": id}),
-            start(random, id),
-        ],
+        0 => [json!({"client": random.one_of(&["stop", "crash"]), "id": id}), start(random, id)],
         1 => [
             json!({"client": "pause", "id": id, "what": random.one_of(&["poll", "process"])}),
             json!({"client": "resume", "id": id}),
@@ -119,10 +114,7 @@ fn disturbance(random: &mut Random) -> [Value; 2] {
             json!({"cluster": "lose", "id": id, "what": random.one_of(&["request", "answer"])}),
             heal,
         ],
-        4 => [
-            json!({"cluster": "delay", "id": id, "what": "answer", "byMs": 900}),
-            heal,
-        ],
+        4 => [json!({"cluster": "delay", "id": id, "what": "answer", "byMs": 900}), heal],
         _ => [&["u"][..], &["t", "u"]]
             .map(|topics| json!({"client": "subscribe", "id": id, "topics": topics})),
     }

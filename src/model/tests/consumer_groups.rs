@@ -72,10 +72,8 @@ fn an_assignment_above_the_partition_limit_stops_the_run() {
     let topics: Vec<_> = (0..101).map(|number| format!("big-{number}")).collect();
     let create = |topic| json!({"cluster": "createTopic", "topic": topic, "partitions": 10_000});
     let mut steps: Vec<_> = topics.iter().map(create).collect();
-    steps.push(
-        json!({"at": 1_000, "request": "ConsumerGroupHeartbeat", "member": "a",
-        "body": {"subscribedTopicNames": topics}}),
-    );
+    steps.push(json!({"at": 1_000, "request": "ConsumerGroupHeartbeat", "member": "a",
+        "body": {"subscribedTopicNames": topics}}));
     let report = scenario::run(&scenario::parse(&after_join(&steps)).unwrap(), None);
     assert_eq!(report.failures, []);
     assert!(report.stopped.unwrap().text().contains("simulator's limit"));

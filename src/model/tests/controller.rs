@@ -19,11 +19,7 @@ fn recompute_matches_both_kaas_versions() {
             case.seed_version,
             "case {at}, present version"
         );
-        assert_eq!(
-            entries(case, &older_rules()),
-            case.stored_version,
-            "case {at}, older version"
-        );
+        assert_eq!(entries(case, &older_rules()), case.stored_version, "case {at}, older version");
     }
 }
 
@@ -64,11 +60,7 @@ fn entries(case: &Case, rules: &Rules) -> BTreeSet<Entry> {
         Inputs {
             previous: previous.as_ref(),
             rows: rows(&ids(None), &alive, &draining, None, "", rules),
-            reported: case
-                .reported
-                .iter()
-                .map(|group| Arc::from(group.as_str()))
-                .collect(),
+            reported: case.reported.iter().map(|group| Arc::from(group.as_str())).collect(),
             partitions: Vec::new(),
             controller_epoch: 1,
             version: 2,

@@ -28,11 +28,8 @@ fn leaders_isrs_and_elrs_are_those_of_a_real_cluster() {
     let list = |value: &Value| value.as_array().unwrap().clone();
     let broker = |node: &Value| format!("b{node}");
     let replicas = list(&recorded["replicas"]);
-    let replicas = Vec::from_iter(
-        replicas
-            .iter()
-            .map(|own| Vec::from_iter(list(own).iter().map(broker))),
-    );
+    let replicas =
+        Vec::from_iter(replicas.iter().map(|own| Vec::from_iter(list(own).iter().map(broker))));
     let mut clusters = Vec::from_iter(list(&recorded["minIsrs"]).iter().map(|min_isr| {
         let setup = Setup {
             brokers: ["b1", "b2", "b3"].map(String::from).into(),
@@ -41,9 +38,7 @@ fn leaders_isrs_and_elrs_are_those_of_a_real_cluster() {
                 min_insync_replicas: min_isr.as_u64().unwrap() as u32,
                 ..Config::default()
             },
-            leaders: (0..)
-                .zip(replicas.iter().map(|own| own.first().cloned()))
-                .collect(),
+            leaders: (0..).zip(replicas.iter().map(|own| own.first().cloned())).collect(),
             replicas: (0..).zip(replicas.clone()).collect(),
             elections: Elections::Auto,
             ..Setup::default()
@@ -58,14 +53,7 @@ fn leaders_isrs_and_elrs_are_those_of_a_real_cluster() {
         let (command, ms) = match step["action"].as_str().unwrap() {
             "kill" => (Command::Kill { broker }, 9_000),
             "shutdown" => (Command::Shutdown { broker }, 0),
-            _ => (
-                Command::Restart {
-                    broker,
-                    load_ms: 0,
-                    config: Vec::new(),
-                },
-                0,
-            ),
+            _ => (Command::Restart { broker, load_ms: 0, config: Vec::new() }, 0),
         };
         let mut partitions = Vec::new();
         for cluster in &mut clusters {
@@ -73,10 +61,7 @@ fn leaders_isrs_and_elrs_are_those_of_a_real_cluster() {
             cluster.advance_to(cluster.now() + ms).unwrap();
             partitions.extend(describe(cluster));
         }
-        for (index, (real, model)) in list(&step["partitions"])
-            .iter()
-            .zip(&partitions)
-            .enumerate()
+        for (index, (real, model)) in list(&step["partitions"]).iter().zip(&partitions).enumerate()
         {
             assert_eq!(real, model, "step {number}, partition {index}");
         }
@@ -87,14 +72,12 @@ fn leaders_isrs_and_elrs_are_those_of_a_real_cluster() {
 /// Each partition's leader, ISR and ELR, as node ids.
 fn describe(cluster: &Cluster) -> impl Iterator<Item = Value> {
     let node = |id: &Arc<str>| id[1..].parse::<u32>().unwrap();
-    (0..)
-        .zip(cluster.offsets_leaders())
-        .map(move |(partition, leader)| {
-            let sets = cluster.replica_sets(partition).unwrap();
-            let [isr, elr] =
-                [&sets.isr, &sets.elr].map(|ids| BTreeSet::from_iter(ids.iter().map(node)));
-            json!([leader.as_ref().map(node), isr, elr])
-        })
+    (0..).zip(cluster.offsets_leaders()).map(move |(partition, leader)| {
+        let sets = cluster.replica_sets(partition).unwrap();
+        let [isr, elr] =
+            [&sets.isr, &sets.elr].map(|ids| BTreeSet::from_iter(ids.iter().map(node)));
+        json!([leader.as_ref().map(node), isr, elr])
+    })
 }
 
 #[test]

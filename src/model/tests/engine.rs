@@ -13,19 +13,14 @@ use orrery_scenario::{self as scenario, Action, Outcome, ParseOptions};
 use orrery_testing::{files, read};
 
 fn both_systems() -> [Simulation; 2] {
-    let kafka = kafka::cluster::Setup {
-        topics: [("t".to_owned(), 4)].into(),
-        ..Default::default()
-    };
+    let kafka =
+        kafka::cluster::Setup { topics: [("t".to_owned(), 4)].into(), ..Default::default() };
     [Setup::Kaas(Default::default()), Setup::Kafka(kafka)]
         .map(|setup| Simulation::new(&setup).unwrap())
 }
 
 fn client_command(id: &str, command: client::Command) -> Command {
-    Command::Client {
-        id: id.to_owned(),
-        command: Box::new(command),
-    }
+    Command::Client { id: id.to_owned(), command: Box::new(command) }
 }
 
 fn start_consumer(id: &str) -> Command {
@@ -45,43 +40,23 @@ fn consumer_settings() -> client::Settings {
 }
 
 fn scenario_files() -> impl Iterator<Item = PathBuf> {
-    [
-        "scenarios",
-        "scenarios/kaas",
-        "scenarios/kafka",
-        "scenarios/clients",
-    ]
-    .into_iter()
-    .flat_map(files)
+    ["scenarios", "scenarios/kaas", "scenarios/kafka", "scenarios/clients"]
+        .into_iter()
+        .flat_map(files)
 }
 
 #[test]
 fn a_command_that_cannot_apply_is_an_error_and_changes_nothing() {
     let foreign = [
-        (
-            "kaas",
-            Command::Kafka(kafka::cluster::Command::Kill {
-                broker: "kaas-0".into(),
-            }),
-        ),
-        (
-            "Apache Kafka",
-            Command::Kaas(command::Command::Kill {
-                broker: "b0".into(),
-            }),
-        ),
+        ("kaas", Command::Kafka(kafka::cluster::Command::Kill { broker: "kaas-0".into() })),
+        ("Apache Kafka", Command::Kaas(command::Command::Kill { broker: "b0".into() })),
     ];
     for (mut simulation, (system, command)) in both_systems().into_iter().zip(foreign) {
         let before = simulation.snapshot();
-        assert_eq!(
-            simulation.apply(&command),
-            Err(ModelError::UnsupportedCommand { system })
-        );
+        assert_eq!(simulation.apply(&command), Err(ModelError::UnsupportedCommand { system }));
         assert_eq!(
             simulation.apply(&client_command("c9", client::Command::Crash)),
-            Err(ModelError::UnknownClient {
-                client: "c9".into()
-            })
+            Err(ModelError::UnknownClient { client: "c9".into() })
         );
         assert_eq!(simulation.snapshot(), before);
     }
@@ -99,14 +74,8 @@ fn stepping_through_the_deadlines_equals_advancing_at_once() {
             stepped.advance_to(next.at).unwrap();
         }
         // The initial rebalance delay, then the first heartbeat.
-        assert!(
-            deadlines.contains(&(3_000, DeadlineSource::BrokerTimer)),
-            "{deadlines:?}"
-        );
-        assert!(
-            deadlines.contains(&(6_000, DeadlineSource::Client)),
-            "{deadlines:?}"
-        );
+        assert!(deadlines.contains(&(3_000, DeadlineSource::BrokerTimer)), "{deadlines:?}");
+        assert!(deadlines.contains(&(6_000, DeadlineSource::Client)), "{deadlines:?}");
         assert_eq!(stepped.drain_events(), at_once.drain_events());
         assert_eq!(stepped.snapshot().clients[0].reads.len(), 4);
     }
@@ -121,10 +90,7 @@ fn a_history_restores_every_position_and_branches_independently() {
             let (time, command) = (index * 7_000, start_consumer(&format!("c{index}")));
             direct.advance_to(time).unwrap();
             direct.apply(&command).unwrap();
-            assert_eq!(
-                history.apply((time, command)).unwrap(),
-                direct.drain_events()
-            );
+            assert_eq!(history.apply((time, command)).unwrap(), direct.drain_events());
             expected.push(direct.snapshot());
         }
         for snapshot in expected.iter().rev() {
@@ -172,17 +138,10 @@ fn the_recorder_uses_the_seed_of_the_file() {
         );
         let recorded = scenario::record(&text, false, ParseOptions::default()).unwrap();
         let mut recorded = scenario::parse(&recorded).unwrap();
-        assert_eq!(
-            scenario::run(&recorded, None).outcome(),
-            Outcome::Passed,
-            "seed {seed}"
-        );
+        assert_eq!(scenario::run(&recorded, None).outcome(), Outcome::Passed, "seed {seed}");
         recorded.steps.remove(2).source.to_text()
     });
-    assert_eq!(
-        recordings.collect::<std::collections::BTreeSet<_>>().len(),
-        2
-    );
+    assert_eq!(recordings.collect::<std::collections::BTreeSet<_>>().len(), 2);
 }
 
 #[test]
@@ -193,23 +152,13 @@ fn a_shorter_interval_after_a_restart_does_not_turn_back_time() {
         {"at":7000,"cluster":"recompute"}]}"#;
     let report = scenario::run(&scenario::parse(text).unwrap(), None);
     assert_eq!(report.outcome(), Outcome::Passed);
-    assert!(
-        report.events.is_sorted_by_key(|event| event.at),
-        "{}",
-        report.trace()
-    );
+    assert!(report.events.is_sorted_by_key(|event| event.at), "{}", report.trace());
 }
 
 #[test]
 fn starting_more_clients_than_the_limit_is_refused() {
-    let start = client_command(
-        "c",
-        client::Command::StartAll(consumer_settings(), u32::MAX),
-    );
+    let start = client_command("c", client::Command::StartAll(consumer_settings(), u32::MAX));
     for mut simulation in both_systems() {
-        assert!(matches!(
-            simulation.apply(&start),
-            Err(ModelError::TooMany { limit: 5_000, .. })
-        ));
+        assert!(matches!(simulation.apply(&start), Err(ModelError::TooMany { limit: 5_000, .. })));
     }
 }

@@ -10,11 +10,7 @@ fn unconsumed(before: &[Value], after: &[Value]) -> Vec<u64> {
     let steps = [before, &[start], after, &[end]].concat();
     let file = json!({"scenario": 1, "name": "n", "title": "t", "flavor": "kafka", "topics": {"t": 2, "other": 1}, "steps": steps});
     let report = scenario::run(&scenario::parse(&file.to_string()).unwrap(), None);
-    report.bills["g"]
-        .partitions
-        .values()
-        .map(|stats| stats.unread_ms)
-        .collect()
+    report.bills["g"].partitions.values().map(|stats| stats.unread_ms).collect()
 }
 
 #[test]
@@ -44,9 +40,7 @@ fn a_partition_that_the_consumer_has_not_seen_counts_from_its_creation() {
 
 #[test]
 fn the_number_of_unassigned_partitions_in_a_report_is_limited() {
-    let topics: Value = (0..1000)
-        .map(|index| (format!("t{index}"), 10_000))
-        .collect();
+    let topics: Value = (0..1000).map(|index| (format!("t{index}"), 10_000)).collect();
     let steps = [json!({"client": "start", "id": "c", "group": "g"})];
     let file = json!({"scenario": 1, "name": "n", "title": "t", "flavor": "kafka", "topics": topics, "steps": steps});
     let report = scenario::run(&scenario::parse(&file.to_string()).unwrap(), None);

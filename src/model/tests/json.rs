@@ -30,11 +30,7 @@ fn reads_what_serde_json_reads() {
     check_damaged(document(), |text| {
         let theirs = serde_json::from_str::<serde_json::Value>(text);
         let ours = json::parse(text);
-        assert_eq!(
-            ours.is_ok(),
-            theirs.is_ok(),
-            "{text:?}: {ours:?} / {theirs:?}"
-        );
+        assert_eq!(ours.is_ok(), theirs.is_ok(), "{text:?}: {ours:?} / {theirs:?}");
         let (Ok(ours), Ok(theirs)) = (ours, theirs) else {
             return false;
         };
@@ -42,10 +38,7 @@ fn reads_what_serde_json_reads() {
         // Written and read again, compact and indented, it is the same value.
         for again in [ours.to_text(), ours.to_pretty()] {
             assert_eq!(json::parse(&again).unwrap(), ours);
-            assert_eq!(
-                serde_json::from_str::<serde_json::Value>(&again).unwrap(),
-                theirs
-            );
+            assert_eq!(serde_json::from_str::<serde_json::Value>(&again).unwrap(), theirs);
         }
         true
     });
@@ -138,14 +131,8 @@ fn the_depth_limit_is_that_of_serde_json() {
 #[test]
 fn refused_assignments_say_what_and_where() {
     let cases = [
-        (
-            "null",
-            "Expected an object, found null. ($, line 1, column 1)",
-        ),
-        (
-            "{\n}",
-            "The required field \"controllerEpoch\" is missing. ($, line 1, column 1)",
-        ),
+        ("null", "Expected an object, found null. ($, line 1, column 1)"),
+        ("{\n}", "The required field \"controllerEpoch\" is missing. ($, line 1, column 1)"),
         (
             "{\"controllerEpoch\":1,\n \"controllerEpoch\":1}",
             "The field \"controllerEpoch\" occurs twice. ($.controllerEpoch, line 2, column 2)",
@@ -162,14 +149,8 @@ fn refused_assignments_say_what_and_where() {
             "[1,2,\"t\",\"c\",[],[],[],[]]",
             "Expected at most 7 elements (the fields by position), found 8. ($[7], line 1, column 23)",
         ),
-        (
-            "[1,2,\"t\",\"c\",[],[],null]",
-            "Expected a list, found null. ($[6], line 1, column 20)",
-        ),
-        (
-            "[1,2,{\"x\":1}]",
-            "Expected a string, found {…}. ($[2], line 1, column 6)",
-        ),
+        ("[1,2,\"t\",\"c\",[],[],null]", "Expected a list, found null. ($[6], line 1, column 20)"),
+        ("[1,2,{\"x\":1}]", "Expected a string, found {…}. ($[2], line 1, column 6)"),
         (
             "{\"consumerGroups\":[{\"groupId\":\"g\",\"broker\":\"b\",\"epoch\":-1}],\"controllerEpoch\":0,\
              \"assignmentVersion\":0,\"generatedAt\":\"\",\"controller\":\"\",\"brokers\":[],\"partitions\":[]}",
@@ -193,17 +174,8 @@ fn refused_assignments_say_what_and_where() {
 fn the_first_of_two_entries_is_obeyed_and_both_are_kept() {
     let text = r#"{"controllerEpoch":31,"assignmentVersion":2041,"generatedAt":"t","controller":"kaas-10","brokers":[{"id":"kaas-0","health":"alive","lastSeen":"t","zone":"b"}],"partitions":[],"consumerGroups":[{"groupId":"g","broker":"kaas-1","epoch":1},{"groupId":"g","broker":"kaas-0","epoch":4}],"note":[1e400]}"#;
     let assignment = Assignment::parse(text).unwrap();
-    assert_eq!(
-        assignment
-            .entries_of("g")
-            .next()
-            .map(|entry| &*entry.broker),
-        Some("kaas-1")
-    );
-    let brokers: Vec<_> = assignment
-        .entries_of("g")
-        .map(|entry| &*entry.broker)
-        .collect();
+    assert_eq!(assignment.entries_of("g").next().map(|entry| &*entry.broker), Some("kaas-1"));
+    let brokers: Vec<_> = assignment.entries_of("g").map(|entry| &*entry.broker).collect();
     assert_eq!(brokers, ["kaas-1", "kaas-0"]);
     assert_eq!(assignment.entries_of("h").next(), None);
     assert_eq!(assignment.to_text(), text);
@@ -219,10 +191,7 @@ fn value_of(json: &Json) -> serde_json::Value {
         Kind::String(text) => Value::String(text.clone()),
         Kind::Array(elements) => Value::Array(elements.iter().map(value_of).collect()),
         Kind::Object(members) => Value::Object(
-            members
-                .iter()
-                .map(|member| (member.key.clone(), value_of(&member.value)))
-                .collect(),
+            members.iter().map(|member| (member.key.clone(), value_of(&member.value))).collect(),
         ),
         Kind::Raw(text) => panic!("a strict reading holds {text:?}"),
     }
@@ -348,10 +317,7 @@ fn small_file() -> impl Strategy<Value = String> {
 }
 
 fn topic() -> impl Strategy<Value = String> {
-    structure(vec![
-        ("topic", text().boxed()),
-        ("partitions", list_of(integer().boxed()).boxed()),
-    ])
+    structure(vec![("topic", text().boxed()), ("partitions", list_of(integer().boxed()).boxed())])
 }
 
 fn map_of(value: BoxedStrategy<String>) -> impl Strategy<Value = String> {
@@ -360,10 +326,8 @@ fn map_of(value: BoxedStrategy<String>) -> impl Strategy<Value = String> {
         1 => string(),
     ];
     prop::collection::vec((key, value), 0..4).prop_map(|members| {
-        let members: Vec<_> = members
-            .into_iter()
-            .map(|(key, value)| format!("{key}:{value}"))
-            .collect();
+        let members: Vec<_> =
+            members.into_iter().map(|(key, value)| format!("{key}:{value}")).collect();
         format!("{{{}}}", members.join(","))
     })
 }
@@ -472,11 +436,7 @@ fn structure(fields: Vec<(&'static str, BoxedStrategy<String>)>) -> impl Strateg
 /// The text as it is, or with a few characters removed, replaced or put in, or cut off.
 fn damaged(text: impl Strategy<Value = String>) -> impl Strategy<Value = String> {
     let sign = prop_oneof![
-        prop::sample::select(
-            "{}[]\",:\\0-1eE.+ \nntf\u{0}\u{feff}é"
-                .chars()
-                .collect::<Vec<_>>()
-        ),
+        prop::sample::select("{}[]\",:\\0-1eE.+ \nntf\u{0}\u{feff}é".chars().collect::<Vec<_>>()),
         any::<char>(),
     ];
     let edit = (any::<prop::sample::Index>(), 0u8..4, sign);

@@ -35,10 +35,7 @@ fn every_rule_is_documented_and_exercised() {
         let stated = described.and_then(|line| line.split('|').nth(3));
         let stated = stated.map(|cell| cell.trim().replace(' ', "-"));
         if stated.as_deref() != Some(verdict) || cells[2] != rule.source {
-            wrong.push(format!(
-                "{}: verdict {verdict:?}, source {}",
-                rule.id, rule.source
-            ));
+            wrong.push(format!("{}: verdict {verdict:?}, source {}", rule.id, rule.source));
         }
         let proof = tests().join(format!("{}.json", cells[3].trim_matches('`')));
         let decides = format!(" rule={}", rule.id);
@@ -46,12 +43,7 @@ fn every_rule_is_documented_and_exercised() {
             let end = line.split_once(&decides).map(|(_, end)| end);
             end.is_some_and(|end| end.is_empty() || end.starts_with(' '))
         };
-        if !proof.exists()
-            || !scenario::run(&parse(&proof), None)
-                .trace()
-                .lines()
-                .any(is_decided)
-        {
+        if !proof.exists() || !scenario::run(&parse(&proof), None).trace().lines().any(is_decided) {
             wrong.push(format!("{}: not exercised by {}", rule.id, cells[3]));
         }
     }

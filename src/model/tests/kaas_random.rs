@@ -56,11 +56,7 @@ impl<'t> Run<'t> {
     fn new(seed: u64, print: bool, tally: &'t Tally<Rule>) -> Self {
         let mut random = Random::new(seed);
         let mut setup = Setup {
-            topics: Some(
-                [("t".to_owned(), 3), ("u".to_owned(), 1)]
-                    .into_iter()
-                    .collect(),
-            ),
+            topics: Some([("t".to_owned(), 3), ("u".to_owned(), 1)].into_iter().collect()),
             clock: random.one_of(&[Clock::Manual, Clock::Auto]),
             seed,
             ..Setup::default()
@@ -108,17 +104,11 @@ impl<'t> Run<'t> {
         }
         self.cluster.advance_to(self.cluster.now() + 10).unwrap();
         self.check();
-        assert_eq!(
-            (self.cluster.waiting(), self.cluster.deadlines().count()),
-            (0, 0)
-        );
+        assert_eq!((self.cluster.waiting(), self.cluster.deadlines().count()), (0, 0));
     }
 
     fn command(&mut self) -> Command {
-        let broker = self
-            .random
-            .one_of(&["kaas-0", "kaas-1", "kaas-2"])
-            .to_owned();
+        let broker = self.random.one_of(&["kaas-0", "kaas-1", "kaas-2"]).to_owned();
         let file = self.random.one_of(&[
             "__consumer_offsets/g.json",
             "__consumer_offsets/dir.json/x",
@@ -132,28 +122,13 @@ impl<'t> Run<'t> {
             0 => Command::Kill { broker },
             1..=3 => Command::Restart { broker },
             4 => Command::Drain { broker },
-            5 => Command::Isolate {
-                broker,
-                volume: self.random.below(2) == 0,
-            },
+            5 => Command::Isolate { broker, volume: self.random.below(2) == 0 },
             6 => Command::Rejoin { broker },
-            7 => Command::DeleteTopic {
-                topic: "u".to_owned(),
-            },
+            7 => Command::DeleteTopic { topic: "u".to_owned() },
             8 => Command::Remove { broker },
-            9 => Command::MoveController {
-                to: broker,
-                apply: None,
-            },
-            10 => Command::Quiet {
-                broker,
-                groups: None,
-            },
-            11 => Command::WriteFails {
-                path,
-                broker: None,
-                times: Some(2),
-            },
+            9 => Command::MoveController { to: broker, apply: None },
+            10 => Command::Quiet { broker, groups: None },
+            11 => Command::WriteFails { path, broker: None, times: Some(2) },
             12 => Command::PutFile {
                 path,
                 text: self
@@ -208,10 +183,7 @@ impl<'t> Run<'t> {
         let version =
             orrery_model::kaas::versions::negotiate(&request, self.random.below(10) as i16);
         if self.print {
-            println!(
-                "t={} to {broker} v{version}: {request:?}",
-                self.cluster.now()
-            );
+            println!("t={} to {broker} v{version}: {request:?}", self.cluster.now());
         }
         let message = RequestEnvelope {
             broker: broker.into(),
@@ -257,18 +229,12 @@ impl<'t> Run<'t> {
                 group_id,
                 members: vec![(who.member_id, who.group_instance_id)],
             }),
-            14 | 15 => Request::OffsetCommit(OffsetCommit {
-                group_id,
-                who,
-                retention_time_ms: -1,
-                topics,
-            }),
+            14 | 15 => {
+                Request::OffsetCommit(OffsetCommit { group_id, who, retention_time_ms: -1, topics })
+            }
             16 => Request::OffsetDelete(OffsetDelete {
                 group_id,
-                topics: vec![Topic {
-                    name: Arc::from("t"),
-                    partitions: vec![0, 1],
-                }],
+                topics: vec![Topic { name: Arc::from("t"), partitions: vec![0, 1] }],
             }),
             17 => Request::DeleteGroups(vec![group_id]),
             18 => self.read_request(group_id),
@@ -279,12 +245,9 @@ impl<'t> Run<'t> {
 
     fn join(&mut self, group_id: Arc<str>, who: Identity) -> JoinGroup {
         let protocols =
-            self.random
-                .one_of(&[&["range"][..], &["range", "sticky"], &["sticky"], &[]]);
-        let protocol = |name: &&str| Protocol {
-            name: Arc::from(*name),
-            metadata: Arc::from(*b"m"),
-        };
+            self.random.one_of(&[&["range"][..], &["range", "sticky"], &["sticky"], &[]]);
+        let protocol =
+            |name: &&str| Protocol { name: Arc::from(*name), metadata: Arc::from(*b"m") };
         JoinGroup {
             group_id,
             session_timeout_ms: self.random.one_of(&[6_000, 10_000, 1, -1]),
@@ -341,10 +304,7 @@ impl<'t> Run<'t> {
         let request = match self.random.below(4) {
             0 => Request::AddOffsetsToTxn(producer, group_id),
             1 => {
-                let partitions = vec![Topic {
-                    name: Arc::from("t"),
-                    partitions: vec![0, 2],
-                }];
+                let partitions = vec![Topic { name: Arc::from("t"), partitions: vec![0, 2] }];
                 Request::AddPartitionsToTxn(producer, partitions)
             }
             2 => Request::TxnOffsetCommit(TxnOffsetCommit {
@@ -380,10 +340,7 @@ impl<'t> Run<'t> {
         }
         for answer in self.cluster.take_responses() {
             self.tally.count(Rule::RequestIsAnsweredOnce);
-            assert!(
-                self.answered.insert(answer.request),
-                "answered twice: {answer:?}"
-            );
+            assert!(self.answered.insert(answer.request), "answered twice: {answer:?}");
             let about = self.asked.remove(&answer.request).unwrap();
             match answer.response {
                 Response::JoinGroup(joined) if joined.error_code == ErrorCode::None => {
@@ -404,11 +361,8 @@ impl<'t> Run<'t> {
                 _ => {}
             }
         }
-        let on_their_way = self
-            .cluster
-            .deadlines()
-            .filter(|due| due.what == "arrival")
-            .count() as u64;
+        let on_their_way =
+            self.cluster.deadlines().filter(|due| due.what == "arrival").count() as u64;
         let unanswered = self.sent - self.answered.len() as u64;
         let (tally, held) = (self.tally, self.cluster.waiting());
         tally.count_if(Rule::HeldRequestIsNotLost, held > 0);
@@ -433,12 +387,7 @@ impl<'t> Run<'t> {
                     "a timer of a member that is not there: {due:?}"
                 );
             }
-            let key = (
-                due.broker.clone(),
-                group.clone(),
-                due.what,
-                due.member.clone(),
-            );
+            let key = (due.broker.clone(), group.clone(), due.what, due.member.clone());
             assert!(seen.insert(key), "two timers of a kind: {due:?}");
         }
     }

@@ -19,10 +19,7 @@ fn scenarios_pass_and_match_golden_traces() {
 #[test]
 fn recorded_expectations_do_not_depend_on_the_seed() {
     let mut written = 0;
-    for file in files("vectors/kafka")
-        .iter()
-        .chain(&files("scenarios/kafka"))
-    {
+    for file in files("vectors/kafka").iter().chain(&files("scenarios/kafka")) {
         let text = read(file);
         let recorded = scenario::record(&text, true, ParseOptions::default()).unwrap();
         let again = scenario::parse(&recorded)
@@ -41,10 +38,7 @@ fn recorded_expectations_do_not_depend_on_the_seed() {
   {"expectGroup": "g", "is": {"state": "?", "leader": "?"}}
 ]}"#;
     let filled = scenario::record(holes, false, ParseOptions::default()).unwrap();
-    let steps: Vec<_> = filled
-        .lines()
-        .filter(|line| line.starts_with("  {"))
-        .collect();
+    let steps: Vec<_> = filled.lines().filter(|line| line.starts_with("  {")).collect();
     golden("scenarios/kafka/recorded.txt", &(steps.join("\n") + "\n"));
 }
 

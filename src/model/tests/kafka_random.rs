@@ -64,9 +64,7 @@ impl<'t> Run<'t> {
         };
         let setup = Setup {
             brokers: vec!["b0".to_owned(), "b1".to_owned()],
-            topics: [("t".to_owned(), 3), ("u".to_owned(), 1)]
-                .into_iter()
-                .collect(),
+            topics: [("t".to_owned(), 3), ("u".to_owned(), 1)].into_iter().collect(),
             config,
             seed,
             ..Setup::default()
@@ -110,9 +108,7 @@ impl<'t> Run<'t> {
             },
             3 => Command::Isolate { broker },
             4 => Command::Rejoin { broker },
-            5 => Command::DeleteTopic {
-                topic: "u".to_owned(),
-            },
+            5 => Command::DeleteTopic { topic: "u".to_owned() },
             _ => Command::Leader {
                 partitions: PartitionSelector::All,
                 broker: (self.random.below(4) > 0).then_some(broker),
@@ -141,19 +137,12 @@ impl<'t> Run<'t> {
         let version = self.random.below(10) as i16;
         let request = self.body(&group, &who);
         let is_join = matches!(request, Request::JoinGroup(_));
-        let broker = match self
-            .cluster
-            .leader(&group)
-            .filter(|_| self.random.below(9) > 0)
-        {
+        let broker = match self.cluster.leader(&group).filter(|_| self.random.below(9) > 0) {
             Some(leader) => leader.to_string(),
             None => "b0".to_owned(),
         };
         if self.print {
-            println!(
-                "t={} to {broker} v{version}: {request:?}",
-                self.cluster.now()
-            );
+            println!("t={} to {broker} v{version}: {request:?}", self.cluster.now());
         }
         let message = RequestEnvelope {
             broker: broker.into(),
@@ -179,10 +168,7 @@ impl<'t> Run<'t> {
             committed_metadata: None,
             commit_timestamp: -1,
         };
-        let topics = vec![Topic {
-            name: Arc::from("t"),
-            partitions: vec![at(0), at(9)],
-        }];
+        let topics = vec![Topic { name: Arc::from("t"), partitions: vec![at(0), at(9)] }];
         let producer_id = self.random.one_of(&[1, 2]);
         match self.random.below(20) {
             0..=6 => Request::JoinGroup(self.join(group_id, who)),
@@ -198,18 +184,10 @@ impl<'t> Run<'t> {
                 group_id,
                 members: vec![(who.member_id, who.group_instance_id)],
             }),
-            14 => Request::OffsetCommit(OffsetCommit {
-                group_id,
-                who,
-                retention_time_ms: -1,
-                topics,
-            }),
-            15 => Request::TxnOffsetCommit(TxnOffsetCommit {
-                group_id,
-                who,
-                producer_id,
-                topics,
-            }),
+            14 => {
+                Request::OffsetCommit(OffsetCommit { group_id, who, retention_time_ms: -1, topics })
+            }
+            15 => Request::TxnOffsetCommit(TxnOffsetCommit { group_id, who, producer_id, topics }),
             16 => Request::WriteTxnMarkers(vec![Marker {
                 producer_id,
                 transaction_result: self.random.below(2) == 0,
@@ -220,10 +198,7 @@ impl<'t> Run<'t> {
             }]),
             17 => Request::OffsetDelete(OffsetDelete {
                 group_id,
-                topics: vec![Topic {
-                    name: Arc::from("t"),
-                    partitions: vec![0],
-                }],
+                topics: vec![Topic { name: Arc::from("t"), partitions: vec![0] }],
             }),
             18 => Request::DeleteGroups(vec![group_id]),
             _ => self.read_request(group_id),
@@ -270,10 +245,8 @@ impl<'t> Run<'t> {
             &["sticky"],
             &[],
         ]);
-        let protocol = |name: &&str| Protocol {
-            name: Arc::from(*name),
-            metadata: Arc::from(*b"m"),
-        };
+        let protocol =
+            |name: &&str| Protocol { name: Arc::from(*name), metadata: Arc::from(*b"m") };
         names.iter().map(protocol).collect()
     }
 
@@ -303,16 +276,10 @@ impl<'t> Run<'t> {
         }
         for answer in self.cluster.take_responses() {
             self.tally.count(Rule::RequestIsAnsweredOnce);
-            assert!(
-                self.answered.insert(answer.request),
-                "answered twice: {answer:?}"
-            );
+            assert!(self.answered.insert(answer.request), "answered twice: {answer:?}");
             let join = self.joins.remove(&answer.request);
             if let (Response::JoinGroup(joined), Some((group, instance))) = (answer.response, join)
-                && matches!(
-                    joined.error_code,
-                    ErrorCode::None | ErrorCode::MemberIdRequired
-                )
+                && matches!(joined.error_code, ErrorCode::None | ErrorCode::MemberIdRequired)
             {
                 let who = Identity {
                     member_id: joined.member_id,
@@ -322,11 +289,8 @@ impl<'t> Run<'t> {
                 self.known.push((group, who));
             }
         }
-        let on_their_way = self
-            .cluster
-            .timers()
-            .filter(|due| due.what == Timer::Arrival)
-            .count() as u64;
+        let on_their_way =
+            self.cluster.timers().filter(|due| due.what == Timer::Arrival).count() as u64;
         let unanswered = self.sent - self.answered.len() as u64;
         let (tally, held) = (self.tally, self.cluster.waiting());
         tally.count_if(Rule::HeldRequestIsNotLost, held > 0);
@@ -350,11 +314,7 @@ impl<'t> Run<'t> {
                     || view.pending_members().contains(member);
                 assert!(is_there, "a timer of a member that is not there: {due:?}");
             }
-            let kind = if due.what == Timer::InitialDelay {
-                Timer::JoinPhase
-            } else {
-                due.what
-            };
+            let kind = if due.what == Timer::InitialDelay { Timer::JoinPhase } else { due.what };
             let key = (due.broker.clone(), group.clone(), kind, due.member.clone());
             assert!(seen.insert(key), "two timers of a kind: {due:?}");
         }

@@ -32,18 +32,12 @@ const COVERAGE: &[(&str, &str)] = &[
         "NONE STALE_MEMBER_EPOCH UNKNOWN_MEMBER_ID UNSUPPORTED_VERSION ILLEGAL_GENERATION \
          GROUP_ID_NOT_FOUND OFFSET_METADATA_TOO_LARGE COORDINATOR_NOT_AVAILABLE",
     ),
-    (
-        "TxnOffsetCommit",
-        "NONE UNKNOWN_MEMBER_ID ILLEGAL_GENERATION",
-    ),
+    ("TxnOffsetCommit", "NONE UNKNOWN_MEMBER_ID ILLEGAL_GENERATION"),
     (
         "OffsetFetch",
         "NONE STALE_MEMBER_EPOCH UNKNOWN_MEMBER_ID ILLEGAL_GENERATION UNSTABLE_OFFSET_COMMIT",
     ),
-    (
-        "OffsetDelete",
-        "NONE GROUP_SUBSCRIBED_TO_TOPIC GROUP_ID_NOT_FOUND",
-    ),
+    ("OffsetDelete", "NONE GROUP_SUBSCRIBED_TO_TOPIC GROUP_ID_NOT_FOUND"),
     ("DeleteGroups", "NONE NON_EMPTY_GROUP GROUP_ID_NOT_FOUND"),
     ("DescribeGroups", "NONE GROUP_ID_NOT_FOUND"),
     (
@@ -63,31 +57,18 @@ const COVERAGE: &[(&str, &str)] = &[
     ("LeaveGroup", "NONE FENCED_INSTANCE_ID UNKNOWN_MEMBER_ID"),
     ("assignorName", "uniform range"),
     ("groupConsumerMigrationPolicy", "upgrade downgrade disabled"),
-    (
-        "cluster",
-        "createTopic addPartitions deleteTopic leader kill restart",
-    ),
-    (
-        "rule",
-        "regex upgrade downgrade instance-release session rebalance-timeout expiry min-isr",
-    ),
+    ("cluster", "createTopic addPartitions deleteTopic leader kill restart"),
+    ("rule", "regex upgrade downgrade instance-release session rebalance-timeout expiry min-isr"),
 ];
 
 #[test]
 fn recordings_reach_every_state_and_error() {
     let recordings = files(SET);
     assert!(recordings.len() >= 200);
-    let reached: BTreeSet<_> = recordings
-        .iter()
-        .flat_map(|file| reached_in(file))
-        .collect();
+    let reached: BTreeSet<_> = recordings.iter().flat_map(|file| reached_in(file)).collect();
     let missing: Vec<_> = COVERAGE
         .iter()
-        .flat_map(|(kind, values)| {
-            values
-                .split(' ')
-                .map(move |value| format!("{kind} {value}"))
-        })
+        .flat_map(|(kind, values)| values.split(' ').map(move |value| format!("{kind} {value}")))
         .filter(|item| !reached.contains(item))
         .collect();
     assert_eq!(missing, Vec::<String>::new());
@@ -104,9 +85,8 @@ fn reached_in(file: &Path) -> BTreeSet<String> {
     for step in recording["steps"].as_array().unwrap() {
         apis.extend(step["as"].as_str().zip(step["request"].as_str()));
         if let Some(request) = step["as"].as_str().or(step["expect"].as_str()) {
-            let errors = text_fields(&step["response"])
-                .into_iter()
-                .filter(|(name, _)| *name == "errorCode");
+            let errors =
+                text_fields(&step["response"]).into_iter().filter(|(name, _)| *name == "errorCode");
             reached.extend(errors.map(|(_, error)| format!("{} {error}", apis[request])));
         }
     }
@@ -143,11 +123,7 @@ fn superseding_vectors_change_only_expectations_and_are_documented() {
             let name = stem(&newer);
             let original = tests().join(format!("vectors/{set}/{name}.json"));
             assert!(inputs(&original).starts_with(&inputs(&newer)), "{name}");
-            assert_ne!(
-                scenario::run(&parse(&original), None).outcome(),
-                Outcome::Passed,
-                "{name}"
-            );
+            assert_ne!(scenario::run(&parse(&original), None).outcome(), Outcome::Passed, "{name}");
             assert!(documented.contains(&format!("`{name}`")), "{name}");
             count += 1;
         }

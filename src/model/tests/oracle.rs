@@ -11,11 +11,7 @@ use serde::Deserialize;
 pub fn reads_assignment(text: &str) {
     let theirs = serde_json::from_str::<Assignment>(text);
     let ours = ours::Assignment::parse(text);
-    assert_eq!(
-        ours.is_ok(),
-        theirs.is_ok(),
-        "{text}: {ours:?} / {theirs:?}"
-    );
+    assert_eq!(ours.is_ok(), theirs.is_ok(), "{text}: {ours:?} / {theirs:?}");
     if let (Ok(ours), Ok(theirs)) = (&ours, theirs) {
         assert_eq!(of(ours), theirs);
         let again = ours::Assignment::parse(&ours.to_text()).unwrap();
@@ -24,10 +20,7 @@ pub fn reads_assignment(text: &str) {
         assert_eq!(&ours::Assignment::parse(&ours.to_pretty()).unwrap(), ours);
     }
     if let Err(error) = ours {
-        let (lines, column) = (
-            text.split('\n').count(),
-            usize::try_from(error.column).unwrap(),
-        );
+        let (lines, column) = (text.split('\n').count(), usize::try_from(error.column).unwrap());
         let line = usize::try_from(error.line).unwrap();
         assert!((1..=lines).contains(&line), "{error}");
         let length = text.split('\n').nth(line - 1).unwrap().chars().count();
@@ -40,11 +33,7 @@ pub fn reads_assignment(text: &str) {
 pub fn reads_offsets(text: &str) {
     let theirs = serde_json::from_str::<OffsetsFile>(text);
     let ours = orrery_model::kaas::offsets::OffsetsFile::parse(text);
-    assert_eq!(
-        ours.is_ok(),
-        theirs.is_ok(),
-        "{text}: {ours:?} / {theirs:?}"
-    );
+    assert_eq!(ours.is_ok(), theirs.is_ok(), "{text}: {ours:?} / {theirs:?}");
     if let (Ok(ours), Ok(theirs)) = (ours, theirs) {
         assert_eq!(of_offsets(&ours), theirs);
     }
@@ -54,11 +43,7 @@ pub fn reads_offsets(text: &str) {
 pub fn reads_slot(text: &str) {
     let theirs = serde_json::from_str::<BTreeMap<String, Transaction>>(text);
     let ours = Slot::parse(text);
-    assert_eq!(
-        ours.is_ok(),
-        theirs.is_ok(),
-        "{text}: {ours:?} / {theirs:?}"
-    );
+    assert_eq!(ours.is_ok(), theirs.is_ok(), "{text}: {ours:?} / {theirs:?}");
     if let (Ok(slot), Ok(theirs)) = (ours, theirs) {
         let again = Slot::parse(&slot.to_text()).unwrap();
         assert_eq!(again.to_text(), slot.to_text());
@@ -209,12 +194,8 @@ pub fn of_offsets(file: &orrery_model::kaas::offsets::OffsetsFile) -> OffsetsFil
         .clone()
         .filter_map(|committed| Some((committed.key.clone(), committed.metadata.clone()?)));
     OffsetsFile {
-        offsets: with_offset
-            .map(|committed| (committed.key.clone(), committed.offset))
-            .collect(),
-        metadata: metadata
-            .chain(file.stray_metadata.iter().cloned())
-            .collect(),
+        offsets: with_offset.map(|committed| (committed.key.clone(), committed.offset)).collect(),
+        metadata: metadata.chain(file.stray_metadata.iter().cloned()).collect(),
         fence: Fence {
             controller_epoch: file.fence.controller_epoch,
             assignment_version: file.fence.assignment_version,

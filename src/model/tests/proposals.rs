@@ -14,11 +14,7 @@ fn coordinators(design: Rules, brokers: &str, steps: &[&str]) -> Vec<String> {
     }
     let assignment = live.kaas().unwrap().file_view().unwrap().assignment();
     let view = View::new(assignment.clone(), &design);
-    let coordinator = |index| {
-        view.coordinator(&format!("group-{index}"))
-            .unwrap()
-            .to_owned()
-    };
+    let coordinator = |index| view.coordinator(&format!("group-{index}")).unwrap().to_owned();
     (0..GROUPS).map(coordinator).collect()
 }
 
@@ -33,26 +29,17 @@ fn percent(count: usize) -> usize {
 /// The moves of groups that were not on kaas-1.
 fn other_moves(before: &[String], after: &[String]) -> usize {
     let pairs = before.iter().zip(after);
-    pairs
-        .filter(|(from, to)| *from != "kaas-1" && from != to)
-        .count()
+    pairs.filter(|(from, to)| *from != "kaas-1" && from != to).count()
 }
 
 fn designs() -> [Rules; 3] {
     let only = |rule, variant| Rules::only(rule, variant).unwrap();
-    [
-        Rules::default(),
-        only("fallback", "by-id"),
-        only("placement", "rendezvous"),
-    ]
+    [Rules::default(), only("fallback", "by-id"), only("placement", "rendezvous")]
 }
 
 #[test]
 fn groups_of_a_dead_broker_spread_only_with_a_changed_rule() {
-    let death = [
-        r#"{"cluster": "kill", "broker": "kaas-1"}"#,
-        r#"{"cluster": "recompute"}"#,
-    ];
+    let death = [r#"{"cluster": "kill", "broker": "kaas-1"}"#, r#"{"cluster": "recompute"}"#];
     for (design, expected) in designs().into_iter().zip([63..70, 47..53, 47..53]) {
         let [before, after] = [&[][..], &death].map(|steps| on_three(design, steps));
         let on_last = percent(after.iter().filter(|id| *id == "kaas-2").count());
@@ -76,13 +63,7 @@ fn fourth_broker_takes_a_quarter_with_rendezvous_and_moves_three_quarters_in_kaa
     for (design, expected) in designs().into_iter().zip([72..78, 72..78, 22..28]) {
         let after = coordinators(design, r#"["kaas-0", "kaas-1", "kaas-2", "kaas-3"]"#, &[]);
         let before = on_three(design, &[]);
-        let moved = percent(
-            before
-                .iter()
-                .zip(&after)
-                .filter(|(from, to)| from != to)
-                .count(),
-        );
+        let moved = percent(before.iter().zip(&after).filter(|(from, to)| from != to).count());
         assert!(expected.contains(&moved), "{design:?}: {moved}");
     }
 }

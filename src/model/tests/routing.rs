@@ -24,21 +24,11 @@ fn fnv1a32() {
 fn pick_coordinator() {
     let rows = routing().pick_coordinator;
     for row in &rows {
-        let alive: Vec<&String> = row
-            .alive
-            .iter()
-            .filter(|(_, alive)| **alive)
-            .map(|(id, _)| id)
-            .collect();
+        let alive: Vec<&String> =
+            row.alive.iter().filter(|(_, alive)| **alive).map(|(id, _)| id).collect();
         let brokers = Brokers::from_ids(&row.brokers, &alive);
         let route = brokers.route(&row.key);
-        assert_eq!(
-            route.slot.unwrap_or(0),
-            row.slot,
-            "{}: {:?}",
-            row.tag,
-            row.key
-        );
+        assert_eq!(route.slot.unwrap_or(0), row.slot, "{}: {:?}", row.tag, row.key);
         let coordinator = route.coordinator.and_then(|index| brokers.id(index));
         assert_eq!(
             coordinator,
@@ -72,21 +62,11 @@ fn rendezvous() {
             row.group
         );
         let hash_tier = brokers.route(&row.group).coordinator.map(name);
-        assert_eq!(
-            hash_tier,
-            Some(row.hash_tier_pick.as_str()),
-            "{:?}",
-            row.group
-        );
+        assert_eq!(hash_tier, Some(row.hash_tier_pick.as_str()), "{:?}", row.group);
         let weights: BTreeMap<String, String> = row
             .brokers
             .iter()
-            .map(|id| {
-                (
-                    id.clone(),
-                    format!("{:016x}", rendezvous_weight(&row.group, id)),
-                )
-            })
+            .map(|id| (id.clone(), format!("{:016x}", rendezvous_weight(&row.group, id))))
             .collect();
         assert_eq!(weights, row.xxh64, "{:?}", row.group);
     }
@@ -121,43 +101,22 @@ fn counts() {
 
         let before = owners("group-", row.keys, &up);
         let during = owners("group-", row.keys, &down);
-        let after = owners(
-            "group-",
-            row.keys,
-            &down.clone().with_alive(&row.down, true),
-        );
+        let after = owners("group-", row.keys, &down.clone().with_alive(&row.down, true));
         assert_eq!(changed(&before, &during), row.kaas_rule.changed_on_down);
         assert_eq!(changed(&during, &after), row.kaas_rule.changed_on_return);
-        assert_eq!(
-            row.keys - changed(&before, &after),
-            row.kaas_rule.back_at_original.unwrap()
-        );
+        assert_eq!(row.keys - changed(&before, &after), row.kaas_rule.back_at_original.unwrap());
         assert_eq!(load(&before), row.load_all_up);
         assert_eq!(load(&during), row.load_one_down);
 
         let alive_count = |brokers: &Brokers| {
-            owners(
-                "group-",
-                row.keys,
-                &brokers.clone().with_divisor(Divisor::AliveCount),
-            )
+            owners("group-", row.keys, &brokers.clone().with_divisor(Divisor::AliveCount))
         };
         let (before, during) = (alive_count(&up), alive_count(&down));
-        assert_eq!(
-            changed(&before, &during),
-            row.mod_alive_count.changed_on_down
-        );
-        assert_eq!(
-            changed(&during, &alive_count(&up)),
-            row.mod_alive_count.changed_on_return
-        );
+        assert_eq!(changed(&before, &during), row.mod_alive_count.changed_on_down);
+        assert_eq!(changed(&during, &alive_count(&up)), row.mod_alive_count.changed_on_return);
 
         let rows_left: Vec<&String> = up.ids().iter().filter(|id| **id != row.down).collect();
-        let scaled_down = owners(
-            "group-",
-            row.keys,
-            &Brokers::from_ids(&rows_left, &rows_left),
-        );
+        let scaled_down = owners("group-", row.keys, &Brokers::from_ids(&rows_left, &rows_left));
         assert_eq!(
             changed(&owners("group-", row.keys, &up), &scaled_down),
             row.scale_down_one_broker.changed
@@ -173,10 +132,7 @@ fn scale_up() {
     for row in &rows {
         let (from, to) = (cluster(row.from), cluster(row.to));
         assert_eq!(
-            changed(
-                &owners("group-", row.keys, &from),
-                &owners("group-", row.keys, &to)
-            ),
+            changed(&owners("group-", row.keys, &from), &owners("group-", row.keys, &to)),
             row.changed
         );
     }
@@ -211,10 +167,7 @@ fn txn_slot_sharing() {
         let most = coordinators.iter().map(BTreeSet::len).max().unwrap();
         assert_eq!(
             (shared, most),
-            (
-                row.slot_files_with_more_than_one_coordinator,
-                row.most_coordinators_in_one_file
-            ),
+            (row.slot_files_with_more_than_one_coordinator, row.most_coordinators_in_one_file),
             "{} brokers",
             row.brokers
         );
@@ -231,17 +184,9 @@ fn partition_for_every_id() {
         let id = row.group_id.as_str();
         assert_eq!(id.encode_utf16().count(), row.utf16_length, "{id:?}");
         assert_eq!(java_hash_code(id), row.hash_code, "{id:?}");
-        assert_eq!(
-            partition_for(id, OFFSETS_PARTITIONS),
-            row.partition50,
-            "{id:?}"
-        );
+        assert_eq!(partition_for(id, OFFSETS_PARTITIONS), row.partition50, "{id:?}");
         assert_eq!(partition_for(id, NonZeroU32::MIN), row.partition1, "{id:?}");
-        assert_eq!(
-            partition_for(id, NonZeroU32::new(7).unwrap()),
-            row.partition7,
-            "{id:?}"
-        );
+        assert_eq!(partition_for(id, NonZeroU32::new(7).unwrap()), row.partition7, "{id:?}");
     }
     assert_eq!(rows.len(), 300);
     println!("{} partitions", rows.len());
@@ -259,11 +204,7 @@ fn group_id_shapes() {
         let cells: Vec<&str> = line.split('\t').collect();
         let id: String = serde_json::from_str(cells[0]).unwrap();
         assert_eq!(java_hash_code(&id).to_string(), cells[1], "{id:?}");
-        assert_eq!(
-            partition_for(&id, OFFSETS_PARTITIONS).to_string(),
-            cells[2],
-            "{id:?}"
-        );
+        assert_eq!(partition_for(&id, OFFSETS_PARTITIONS).to_string(), cells[2], "{id:?}");
         let route = three.route(&id);
         assert_eq!(format!("{:08x}", route.hash), cells[3], "{id:?}");
         assert_eq!(route.slot.unwrap().to_string(), cells[4], "{id:?}");
@@ -279,21 +220,13 @@ fn cluster(brokers: u32) -> Brokers {
 }
 
 fn owners(prefix: &str, keys: u32, brokers: &Brokers) -> Vec<String> {
-    let owner = |n| {
-        brokers
-            .route(&format!("{prefix}{n}"))
-            .coordinator
-            .and_then(|index| brokers.id(index))
-    };
+    let owner =
+        |n| brokers.route(&format!("{prefix}{n}")).coordinator.and_then(|index| brokers.id(index));
     (0..keys).map(|n| owner(n).unwrap().to_owned()).collect()
 }
 
 fn changed(before: &[String], after: &[String]) -> u32 {
-    before
-        .iter()
-        .zip(after)
-        .filter(|(before, after)| before != after)
-        .count() as u32
+    before.iter().zip(after).filter(|(before, after)| before != after).count() as u32
 }
 
 fn load(owners: &[String]) -> Vec<(String, u32)> {

@@ -42,10 +42,8 @@ fn each_faulty_variant_fails_its_scenario() {
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-    let mut all: Vec<String> = files("scenarios/rules")
-        .iter()
-        .map(|file| stem(file).to_owned())
-        .collect();
+    let mut all: Vec<String> =
+        files("scenarios/rules").iter().map(|file| stem(file).to_owned()).collect();
     all.sort();
     names.sort();
     assert_eq!(all, names, "a scenario for each variant, and no other");
@@ -55,12 +53,7 @@ fn each_faulty_variant_fails_its_scenario() {
 #[test]
 fn documented_paths_exist() {
     let root = tests().join("..");
-    for page in [
-        "docs/EVIDENCE.md",
-        "docs/MODEL.md",
-        "docs/RULES.md",
-        "docs/VECTORS.md",
-    ] {
+    for page in ["docs/EVIDENCE.md", "docs/MODEL.md", "docs/RULES.md", "docs/VECTORS.md"] {
         let text = read(&root.join(page));
         let missing: Vec<_> = text
             .split([' ', '\n', '`', '(', ')', ',', ';'])
@@ -73,10 +66,7 @@ fn documented_paths_exist() {
                 _ => false,
             })
             .collect();
-        assert!(
-            missing.is_empty(),
-            "{page} cites missing files: {missing:?}"
-        );
+        assert!(missing.is_empty(), "{page} cites missing files: {missing:?}");
     }
 }
 

@@ -26,10 +26,7 @@ fn every_first_difference_is_a_known_one() {
         let difference = Script::new(seed, print).play();
         let known = KNOWN.iter().find(|(known, _)| *known == difference);
         let (_, row) = known.unwrap_or_else(|| panic!("{difference:?} is not known"));
-        assert!(
-            model.contains(&format!("\n| {row} | ")),
-            "docs/MODEL.md: {row}"
-        );
+        assert!(model.contains(&format!("\n| {row} | ")), "docs/MODEL.md: {row}");
         tally.count(difference);
     });
 }
@@ -44,84 +41,40 @@ struct Difference {
 }
 
 const fn at_once(api: &'static str, kaas: &'static str, kafka: &'static str) -> Difference {
-    Difference {
-        api,
-        kaas,
-        kafka,
-        other_ms: false,
-    }
+    Difference { api, kaas, kafka, other_ms: false }
 }
 
 const fn in_time(api: &'static str, kaas: &'static str, kafka: &'static str) -> Difference {
-    Difference {
-        other_ms: true,
-        ..at_once(api, kaas, kafka)
-    }
+    Difference { other_ms: true, ..at_once(api, kaas, kafka) }
 }
 
 /// With the line of docs/MODEL.md that explains it.
 const KNOWN: &[(Difference, &str)] = &[
-    (
-        at_once("DeleteGroups", "wire-code-67", "delete"),
-        "DeleteGroups of a group with members",
-    ),
-    (
-        at_once("DescribeGroups", "show", "describe"),
-        "DescribeGroups",
-    ),
-    (
-        at_once("Heartbeat", "beat", "heartbeat"),
-        "Heartbeat before the leader has synced",
-    ),
+    (at_once("DeleteGroups", "wire-code-67", "delete"), "DeleteGroups of a group with members"),
+    (at_once("DescribeGroups", "show", "describe"), "DescribeGroups"),
+    (at_once("Heartbeat", "beat", "heartbeat"), "Heartbeat before the leader has synced"),
     (
         at_once("Heartbeat", "known-member", "heartbeat"),
         "Session of a member whose JoinGroup waits",
     ),
-    (
-        at_once("SyncGroup", "known-member", "sync"),
-        "Session of a member whose JoinGroup waits",
-    ),
+    (at_once("SyncGroup", "known-member", "sync"), "Session of a member whose JoinGroup waits"),
     (
         in_time("JoinGroup", "session-while-waiting", "join-phase"),
         "Session of a member whose JoinGroup waits",
     ),
-    (
-        in_time("JoinGroup", "round", "join-phase"),
-        "Delay of the first rebalance",
-    ),
-    (
-        in_time("JoinGroup", "round", "waits"),
-        "Delay of the first rebalance",
-    ),
+    (in_time("JoinGroup", "round", "join-phase"), "Delay of the first rebalance"),
+    (in_time("JoinGroup", "round", "waits"), "Delay of the first rebalance"),
     (at_once("JoinGroup", "round", "join-phase"), "Leader"),
     (
         at_once("JoinGroup", "round", "rejoin"),
         "Follower that joins a Stable group again, unchanged",
     ),
-    (
-        at_once("JoinGroup", "round", "identity"),
-        "Unknown or empty member id in JoinGroup",
-    ),
-    (
-        in_time("JoinGroup", "waits", "join-phase"),
-        "Member removed during the join phase",
-    ),
-    (
-        at_once("LeaveGroup", "leave-group", "group-exists"),
-        "LeaveGroup of an unknown group",
-    ),
-    (
-        at_once("OffsetCommit", "commit-unchecked", "group-exists"),
-        "OffsetCommit from a non-member",
-    ),
-    (
-        at_once("OffsetCommit", "commit-unchecked", "identity"),
-        "OffsetCommit from a non-member",
-    ),
-    (
-        at_once("OffsetDelete", "offset-delete", "delete"),
-        "OffsetDelete",
-    ),
+    (at_once("JoinGroup", "round", "identity"), "Unknown or empty member id in JoinGroup"),
+    (in_time("JoinGroup", "waits", "join-phase"), "Member removed during the join phase"),
+    (at_once("LeaveGroup", "leave-group", "group-exists"), "LeaveGroup of an unknown group"),
+    (at_once("OffsetCommit", "commit-unchecked", "group-exists"), "OffsetCommit from a non-member"),
+    (at_once("OffsetCommit", "commit-unchecked", "identity"), "OffsetCommit from a non-member"),
+    (at_once("OffsetDelete", "offset-delete", "delete"), "OffsetDelete"),
 ];
 
 struct Script {
@@ -153,11 +106,7 @@ struct Told {
 impl Script {
     fn new(seed: u64, print: bool) -> Self {
         let topics = || [("t".to_owned(), 3)].into_iter().collect();
-        let kafka = kafka::cluster::Setup {
-            topics: topics(),
-            seed,
-            ..Default::default()
-        };
+        let kafka = kafka::cluster::Setup { topics: topics(), seed, ..Default::default() };
         let kaas = command::Setup {
             brokers: vec!["kaas-0".to_owned()],
             topics: Some(topics()),
@@ -183,10 +132,8 @@ impl Script {
             self.kafka_cluster.advance_to(now).unwrap();
             self.kaas_cluster.advance_to(now).unwrap();
             self.request();
-            self.kafka
-                .hear(self.kafka_cluster.take_responses(), &self.joins);
-            self.kaas
-                .hear(self.kaas_cluster.take_responses(), &self.joins);
+            self.kafka.hear(self.kafka_cluster.take_responses(), &self.joins);
+            self.kaas.hear(self.kaas_cluster.take_responses(), &self.joins);
             if let Some(difference) = self.difference() {
                 return difference;
             }
@@ -234,10 +181,7 @@ impl Script {
 
     fn difference(&self) -> Option<Difference> {
         (0..self.apis.len() as u64).find_map(|request| {
-            let (kafka, kaas) = (
-                self.kafka.answers.get(&request),
-                self.kaas.answers.get(&request),
-            );
+            let (kafka, kaas) = (self.kafka.answers.get(&request), self.kaas.answers.get(&request));
             if kafka.map(|told| (told.at, &told.essence))
                 == kaas.map(|told| (told.at, &told.essence))
             {
@@ -264,10 +208,7 @@ impl Side {
             group_instance_id: None,
             generation_id: self.generations[client],
         };
-        let protocol = |name: &str| Protocol {
-            name: Arc::from(name),
-            metadata: Arc::from(*b"m"),
-        };
+        let protocol = |name: &str| Protocol { name: Arc::from(name), metadata: Arc::from(*b"m") };
         match shape {
             0..=6 => Request::JoinGroup(JoinGroup {
                 group_id,
@@ -276,26 +217,19 @@ impl Side {
                 member_id: who.member_id,
                 group_instance_id: None,
                 protocol_type: Arc::from("consumer"),
-                protocols: [protocol("range"), protocol("sticky")]
-                    .into_iter()
-                    .collect(),
+                protocols: [protocol("range"), protocol("sticky")].into_iter().collect(),
             }),
             7..=10 => Request::SyncGroup(SyncGroup {
                 group_id,
                 protocol_type: Some(Arc::from("consumer")),
                 protocol_name: Some(Arc::from("range")),
-                assignments: self
-                    .members
-                    .iter()
-                    .map(|id| (id.clone(), Arc::from(*b"A")))
-                    .collect(),
+                assignments: self.members.iter().map(|id| (id.clone(), Arc::from(*b"A"))).collect(),
                 who,
             }),
             11 | 12 => Request::Heartbeat(Heartbeat { group_id, who }),
-            13 => Request::LeaveGroup(LeaveGroup {
-                group_id,
-                members: vec![(who.member_id, None)],
-            }),
+            13 => {
+                Request::LeaveGroup(LeaveGroup { group_id, members: vec![(who.member_id, None)] })
+            }
             14 => Request::OffsetCommit(OffsetCommit {
                 group_id,
                 who,
@@ -313,10 +247,7 @@ impl Side {
             }),
             15 => Request::OffsetDelete(OffsetDelete {
                 group_id,
-                topics: vec![Topic {
-                    name: Arc::from("t"),
-                    partitions: vec![0],
-                }],
+                topics: vec![Topic { name: Arc::from("t"), partitions: vec![0] }],
             }),
             16 => Request::DeleteGroups(vec![group_id]),
             17 => Request::DescribeGroups(vec![group_id]),
@@ -329,10 +260,7 @@ impl Side {
                     member_id: None,
                     member_epoch: -1,
                     group_id,
-                    topics: Some(vec![Topic {
-                        name: Arc::from("t"),
-                        partitions: vec![0],
-                    }]),
+                    topics: Some(vec![Topic { name: Arc::from("t"), partitions: vec![0] }]),
                 }],
                 require_stable: false,
             }),
@@ -362,9 +290,7 @@ impl Side {
         let mut response = response.clone();
         match &mut response {
             Response::JoinGroup(joined) => {
-                joined
-                    .members
-                    .sort_by_key(|member| self.name(&member.member_id));
+                joined.members.sort_by_key(|member| self.name(&member.member_id));
                 joined.protocol_type = None;
                 if joined.error_code != ErrorCode::None {
                     (joined.generation_id, joined.member_id) = (-1, Arc::default());
@@ -382,12 +308,7 @@ impl Side {
             _ => {}
         }
         let mut text = format!("{response:?}");
-        for (client, id) in self
-            .members
-            .iter()
-            .enumerate()
-            .filter(|(_, id)| !id.is_empty())
-        {
+        for (client, id) in self.members.iter().enumerate().filter(|(_, id)| !id.is_empty()) {
             text = text.replace(&**id, &format!("c{client}"));
         }
         text

@@ -25,10 +25,8 @@ fn vectors_pass_with_every_seed() {
                 _ if file.starts_with(tests().join("superseding")) => &[None],
                 _ => &[None, Some(1), Some(9_007_199_254_740_991)],
             };
-            let reports: Vec<_> = seeds
-                .iter()
-                .map(|seed| scenario::run(&scenario, *seed))
-                .collect();
+            let reports: Vec<_> =
+                seeds.iter().map(|seed| scenario::run(&scenario, *seed)).collect();
             let is = |outcome| reports.iter().all(|report| report.outcome() == outcome);
             if is(Outcome::Passed) {
                 passed += 1;
@@ -45,11 +43,7 @@ fn vectors_pass_with_every_seed() {
     }
     println!("{told}");
     assert_eq!(failures, "");
-    assert_eq!(
-        unused,
-        Vec::<String>::new(),
-        "exceptions of vectors that are not there"
-    );
+    assert_eq!(unused, Vec::<String>::new(), "exceptions of vectors that are not there");
     golden("vectors/counts.txt", &told);
 }
 
@@ -73,14 +67,8 @@ fn exceptions() -> Vec<String> {
     let mut fields: Vec<String> = Vec::new();
     let is_complete =
         |name: &str, fields: &[String]| assert_eq!(fields, ["reason", "link"], "exception {name}");
-    for line in read(&tests().join("exceptions.toml"))
-        .lines()
-        .map(str::trim)
-    {
-        if let Some(name) = line
-            .strip_prefix('[')
-            .and_then(|rest| rest.strip_suffix(']'))
-        {
+    for line in read(&tests().join("exceptions.toml")).lines().map(str::trim) {
+        if let Some(name) = line.strip_prefix('[').and_then(|rest| rest.strip_suffix(']')) {
             if let Some(before) = exceptions.last() {
                 is_complete(before, &std::mem::take(&mut fields));
             }

@@ -62,26 +62,17 @@ pub(super) fn report(
     volume: &Rc<Volume>,
     mut options: AnalyzeOptions,
 ) -> Result<KaasReport, Error> {
-    let facts = snapshot.completed(Options {
-        now: options.now,
-        transaction_slots: options.transaction_slots,
-    });
+    let facts = snapshot
+        .completed(Options { now: options.now, transaction_slots: options.transaction_slots });
     let mut analyzed = LazyReport::of_copy(volume, snapshot.extras(), facts, &mut options.ignore);
     let mut redaction = options.redact.then(|| Redaction::of(&[&**volume]));
     if let Some(redaction) = &mut redaction {
         redaction.lazy_report(&mut analyzed);
     }
-    let hidden = redaction
-        .as_ref()
-        .map(|redaction| -> &dyn Redact { redaction });
-    let judged = options
-        .fail_on
-        .judge_volume(volume, &analyzed, hidden)
-        .map_err(Error::of("failOn"))?;
-    let (report, kinds) = (
-        analyzed.report.clone(),
-        analyzed.findings_by_kind(usize::MAX),
-    );
+    let hidden = redaction.as_ref().map(|redaction| -> &dyn Redact { redaction });
+    let judged =
+        options.fail_on.judge_volume(volume, &analyzed, hidden).map_err(Error::of("failOn"))?;
+    let (report, kinds) = (analyzed.report.clone(), analyzed.findings_by_kind(usize::MAX));
     let source = Rc::new((volume.clone(), analyzed, redaction));
     let kinds = kinds.into_iter().map(|kind| {
         let source = source.clone();
@@ -91,9 +82,7 @@ pub(super) fn report(
             let mut findings =
                 Vec::from_iter(indexes.flat_map(|at| analyzed.findings(volume, *at..at + 1)));
             if let Some(redaction) = redaction {
-                findings
-                    .iter_mut()
-                    .for_each(|finding| redaction.finding(finding));
+                findings.iter_mut().for_each(|finding| redaction.finding(finding));
             }
             findings
         })

@@ -77,13 +77,10 @@ pub(super) fn report(
     extras: &Extras,
     mut options: AnalyzeOptions,
 ) -> KafkaReport {
-    let redacted = options
-        .redact
-        .then(|| Tables::redacted_copies([(&**tables, extras)]));
+    let redacted = options.redact.then(|| Tables::redacted_copies([(&**tables, extras)]));
     let redacted = redacted.map(|[(tables, extras)]| (Rc::new(tables), extras));
-    let (tables, extras) = redacted
-        .as_ref()
-        .map_or((tables, extras), |(tables, extras)| (tables, extras));
+    let (tables, extras) =
+        redacted.as_ref().map_or((tables, extras), |(tables, extras)| (tables, extras));
     let mut analysis = Analysis::of_copy(tables, extras, &mut options.ignore);
     let judged = options.fail_on.judge_tables(&analysis);
     let totals = KafkaTotals {
@@ -100,10 +97,8 @@ pub(super) fn report(
         tables: layout::kafka::tables(report.lag.clone(), report.brokers.clone(), states.clone()),
     };
     let health = health(tables, analysis.replicas.running.clone());
-    let broker = |load: &BrokerReport| KafkaBrokerReport {
-        health: health(&load.id),
-        load: load.clone(),
-    };
+    let broker =
+        |load: &BrokerReport| KafkaBrokerReport { health: health(&load.id), load: load.clone() };
     KafkaReport {
         system: Flavor::Kafka,
         assessment: Assessment::new(
@@ -129,10 +124,7 @@ fn groups(
     let mut kinds = BTreeMap::<String, BTreeSet<_>>::new();
     for finding in findings {
         for id in &finding.groups {
-            kinds
-                .entry(id.clone())
-                .or_default()
-                .insert(finding.kind.name);
+            kinds.entry(id.clone()).or_default().insert(finding.kind.name);
         }
     }
     states.map(move |state| {
@@ -140,12 +132,7 @@ fn groups(
         KafkaGroupReport {
             offsets: group.map(offsets).unwrap_or_default(),
             offsets_known: group.is_some_and(|group| group.has_known_offsets(&tables)),
-            kinds: kinds
-                .get(&state.group_id)
-                .into_iter()
-                .flatten()
-                .copied()
-                .collect(),
+            kinds: kinds.get(&state.group_id).into_iter().flatten().copied().collect(),
             state,
         }
     })
@@ -167,15 +154,9 @@ fn offsets(group: &Group) -> Vec<OffsetReport> {
 
 /// A count of 0 means nothing unless everything was counted.
 fn unserved(tables: &Tables, groups: &[GroupReport]) -> Option<usize> {
-    let count = groups
-        .iter()
-        .filter(|group| group.served == Some(false))
-        .count();
+    let count = groups.iter().filter(|group| group.served == Some(false)).count();
     let is_writable = tables.whole_topic().is_some()
-        && tables
-            .partitions()
-            .iter()
-            .all(|row| row.is_writable() == Some(true));
+        && tables.partitions().iter().all(|row| row.is_writable() == Some(true));
     let is_complete = tables.has_all_groups && groups.iter().all(|group| group.served.is_some());
     (count > 0 || is_complete || is_writable).then_some(count)
 }
@@ -183,10 +164,7 @@ fn unserved(tables: &Tables, groups: &[GroupReport]) -> Option<usize> {
 /// Without a list of brokers or the whole offsets topic, only the in-sync replicas are known to run.
 fn health(tables: &Tables, running: BTreeSet<u32>) -> impl Fn(&str) -> Option<Health> {
     let is_complete = !tables.listed_brokers.is_empty() || tables.whole_topic().is_some();
-    let online = tables
-        .partitions()
-        .iter()
-        .filter(|row| row.leader.is_some());
+    let online = tables.partitions().iter().filter(|row| row.leader.is_some());
     let running = if is_complete {
         running
     } else {

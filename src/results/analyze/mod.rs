@@ -80,10 +80,7 @@ impl Report {
 /// # Errors
 /// A condition is about lag, which a volume does not show, or `ignore` is combined with `redact`.
 pub fn analyze(snapshot: &Snapshot, mut options: AnalyzeOptions) -> Result<Report, Error> {
-    options.ignore = options
-        .ignore
-        .unless_redacted(options.redact)
-        .map_err(Error::of("ignore"))?;
+    options.ignore = options.ignore.unless_redacted(options.redact).map_err(Error::of("ignore"))?;
     Ok(match snapshot.contents() {
         Contents::Volume(volume) => Report::Kaas(kaas::report(snapshot, volume, options)?.into()),
         Contents::Tables(tables) => {

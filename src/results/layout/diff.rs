@@ -31,13 +31,8 @@ pub struct Details {
 impl Details {
     /// The lists are in the order of their importance. A short document has only the first, or all that got worse.
     pub fn document(&self, answer: &Answer, layout: Layout, names: &[String]) -> Doc {
-        let [open, known, changes] = self
-            .unsaid(answer, layout)
-            .map(|texts| layout.items(&texts));
-        let [lost, reset] = self
-            .offsets
-            .each_ref()
-            .map(|changes| offset_table(changes, layout));
+        let [open, known, changes] = self.unsaid(answer, layout).map(|texts| layout.items(&texts));
+        let [lost, reset] = self.offsets.each_ref().map(|changes| offset_table(changes, layout));
         let mut lists = vec![
             layout.section(keys::DIFF_LOST, lost),
             layout.section(keys::DIFF_RESET, reset),
@@ -48,9 +43,7 @@ impl Details {
         let is_series = self.steps.len() > 1;
         let mut moves = self.moves(layout, names);
         lists.extend(
-            is_series
-                .then(|| std::mem::take(&mut moves))
-                .filter(|blocks| !blocks.is_empty()),
+            is_series.then(|| std::mem::take(&mut moves)).filter(|blocks| !blocks.is_empty()),
         );
         let shown = match (layout.has_sections(), self.problems.is_some() || is_series) {
             (true, _) => usize::MAX,
@@ -62,39 +55,24 @@ impl Details {
             layout.section(keys::DIFF_KNOWN, known),
             layout.section(
                 keys::KAFKA_LAG,
-                self.groups
-                    .iter()
-                    .flat_map(|groups| lag_table(groups, layout)),
+                self.groups.iter().flat_map(|groups| lag_table(groups, layout)),
             ),
             moves,
         ]);
-        lists.extend(
-            self.only_headings()
-                .into_iter()
-                .zip(&self.only)
-                .map(|(key, ids)| {
-                    let names = layout.items(&ids.map(move |id| layout.named(&*id)));
-                    layout.section(Message::new(key).with("count", u64_of(ids.len())), names)
-                }),
-        );
+        lists.extend(self.only_headings().into_iter().zip(&self.only).map(|(key, ids)| {
+            let names = layout.items(&ids.map(move |id| layout.named(&*id)));
+            layout.section(Message::new(key).with("count", u64_of(ids.len())), names)
+        }));
         lists.retain(|blocks| !blocks.is_empty());
 
-        let mut blocks = answer.blocks(
-            Layout {
-                all: layout.has_sections(),
-                ..layout
-            },
-            None,
-        );
+        let mut blocks = answer.blocks(Layout { all: layout.has_sections(), ..layout }, None);
         let compared = between(self.pair, names)
             .map(|paths| Message::new(keys::DIFF_COMPARED).with("paths", paths));
         blocks.extend(apart(compared.map(|text| layout.line(text, Style::Dim))));
         for (index, list) in lists.into_iter().enumerate() {
             match list.first() {
                 Some(Block::Heading { text, .. }) if index >= shown => {
-                    blocks.push(Block::Withheld {
-                        topic: text.clone(),
-                    })
+                    blocks.push(Block::Withheld { topic: text.clone() })
                 }
                 _ => blocks.extend(list),
             }
@@ -105,16 +83,9 @@ impl Details {
     /// What neither the answer nor a table of offsets has: the problems that stop the gate, the old ones, and the changes.
     fn unsaid(&self, answer: &Answer, layout: Layout) -> [List<String>; 3] {
         let text = |message: &Message| message.text_in(layout.locale);
-        let harms = answer
-            .listed_harms()
-            .into_iter()
-            .flat_map(|(_, harms)| harms);
+        let harms = answer.listed_harms().into_iter().flat_map(|(_, harms)| harms);
         let said = Vec::from_iter(
-            answer
-                .reason
-                .iter()
-                .chain(harms.flat_map(|harm| &harm.facts))
-                .map(text),
+            answer.reason.iter().chain(harms.flat_map(|harm| &harm.facts)).map(text),
         );
         let limits = Vec::from_iter(answer.limits.iter().map(text));
         let (mut open, mut known) = (Vec::new(), Vec::new());
@@ -128,31 +99,21 @@ impl Details {
             if !said.iter().any(|said| own.starts_with(said))
                 && !limits.iter().any(|limit| limit.starts_with(&own))
             {
-                if problem.status == Standing::Known {
-                    &mut known
-                } else {
-                    &mut open
-                }
-                .push(own);
+                if problem.status == Standing::Known { &mut known } else { &mut open }.push(own);
             }
         }
         let changes = self.changes.iter().map(|one| text(&one.text));
         [
             open.into(),
             known.into(),
-            changes
-                .filter(|own| !limits.iter().any(|limit| limit.ends_with(own)))
-                .collect(),
+            changes.filter(|own| !limits.iter().any(|limit| limit.ends_with(own))).collect(),
         ]
     }
 
     /// In a series, each pair of neighbours has its own table.
     fn moves(&self, layout: Layout, names: &[String]) -> Vec<Block> {
         let table = |step: &Step| {
-            layout.table(
-                move_columns(layout),
-                &step.shown.map(move |one| move_row(&one, layout)),
-            )
+            layout.table(move_columns(layout), &step.shown.map(move |one| move_row(&one, layout)))
         };
         if let [only] = &*self.steps {
             return layout.section(keys::DIFF_COORDINATORS, table(only));
@@ -175,16 +136,8 @@ impl Details {
         match (&self.groups, self.are_partial) {
             (Some(_), _) => [keys::DIFF_TABLES_BEFORE, keys::DIFF_TABLES_AFTER],
             (None, [before, after]) => [
-                if after {
-                    keys::DIFF_UNKNOWN_AFTER
-                } else {
-                    keys::DIFF_ONLY_BEFORE
-                },
-                if before {
-                    keys::DIFF_UNKNOWN_BEFORE
-                } else {
-                    keys::DIFF_ONLY_AFTER
-                },
+                if after { keys::DIFF_UNKNOWN_AFTER } else { keys::DIFF_ONLY_BEFORE },
+                if before { keys::DIFF_UNKNOWN_BEFORE } else { keys::DIFF_ONLY_AFTER },
             ],
         }
     }
@@ -196,35 +149,21 @@ fn between([old, new]: [usize; 2], names: &[String]) -> Option<String> {
 
 pub fn move_columns(layout: Layout) -> Vec<String> {
     layout.columns(
-        &[
-            keys::COLUMN_GROUP,
-            keys::COLUMN_FROM,
-            keys::COLUMN_TO,
-            keys::COLUMN_REASON,
-        ],
+        &[keys::COLUMN_GROUP, keys::COLUMN_FROM, keys::COLUMN_TO, keys::COLUMN_REASON],
         &[],
     )
 }
 
 pub fn move_row(moved: &Move, layout: Layout) -> Vec<String> {
-    let names = [
-        Some(&*moved.group_id),
-        moved.from.as_deref(),
-        moved.to.as_deref(),
-    ]
-    .map(|id| layout.named(id));
-    names
-        .into_iter()
-        .chain([moved.reason.text_in(layout.locale)])
-        .collect()
+    let names = [Some(&*moved.group_id), moved.from.as_deref(), moved.to.as_deref()]
+        .map(|id| layout.named(id));
+    names.into_iter().chain([moved.reason.text_in(layout.locale)]).collect()
 }
 
 /// An offset has no separators, so that it can be pasted into a command.
 fn offset_table(changes: &List<OffsetChange>, layout: Layout) -> Vec<Block> {
     let rows = changes.map(move |own| {
-        let after = own
-            .after
-            .map_or_else(|| "-".to_owned(), |offset| offset.to_string());
+        let after = own.after.map_or_else(|| "-".to_owned(), |offset| offset.to_string());
         vec![
             layout.named(&*own.group_id),
             layout.named(&*own.topic),
@@ -233,15 +172,8 @@ fn offset_table(changes: &List<OffsetChange>, layout: Layout) -> Vec<Block> {
             after,
         ]
     });
-    let numbers = [
-        keys::COLUMN_PARTITION,
-        keys::COLUMN_BEFORE,
-        keys::COLUMN_AFTER,
-    ];
-    layout.table(
-        layout.columns(&[keys::COLUMN_GROUP, keys::COLUMN_TOPIC], &numbers),
-        &rows,
-    )
+    let numbers = [keys::COLUMN_PARTITION, keys::COLUMN_BEFORE, keys::COLUMN_AFTER];
+    layout.table(layout.columns(&[keys::COLUMN_GROUP, keys::COLUMN_TOPIC], &numbers), &rows)
 }
 
 fn lag_table(groups: &List<GroupTrend>, layout: Layout) -> Vec<Block> {
@@ -263,8 +195,5 @@ fn lag_table(groups: &List<GroupTrend>, layout: Layout) -> Vec<Block> {
         keys::COLUMN_CONSUMED,
         keys::COLUMN_PRODUCED,
     ];
-    layout.table(
-        layout.columns(&[keys::COLUMN_GROUP, keys::COLUMN_TREND], &numbers),
-        &rows,
-    )
+    layout.table(layout.columns(&[keys::COLUMN_GROUP, keys::COLUMN_TREND], &numbers), &rows)
 }

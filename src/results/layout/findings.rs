@@ -46,16 +46,10 @@ pub fn sections(kinds: Vec<List<Problem>>, answer: &Answer, layout: Layout) -> D
     Box::new(kinds.into_iter().flat_map(move |findings| {
         let shown = findings.first(if layout.all { usize::MAX } else { FINDINGS_MAX });
         let (each, last) = (remedies.clone(), remedies.clone());
-        let items = shown
-            .iter()
-            .flat_map(move |finding| each.borrow_mut().add(&finding));
+        let items = shown.iter().flat_map(move |finding| each.borrow_mut().add(&finding));
         let steps = std::iter::once_with(move || last.borrow_mut().flush()).flatten();
         let more = layout.omitted(findings.len() - shown.len());
-        opening(&findings, more.is_some(), layout)
-            .into_iter()
-            .chain(items)
-            .chain(more)
-            .chain(steps)
+        opening(&findings, more.is_some(), layout).into_iter().chain(items).chain(more).chain(steps)
     }))
 }
 
@@ -74,11 +68,7 @@ pub fn by_kind(findings: &[Problem]) -> Vec<List<Problem>> {
 /// One line for all findings of a kind.
 pub fn briefly(first: &Problem, count: usize, layout: Layout) -> String {
     let names_file = first.groups.is_empty() && first.file.contains('/');
-    let subject = if names_file {
-        format!("{}: ", first.file)
-    } else {
-        String::new()
-    };
+    let subject = if names_file { format!("{}: ", first.file) } else { String::new() };
     let note = Message::new(keys::ANALYZE_NOTE)
         .with("message", subject + &first.message.text_in(layout.locale));
     layout.say(note.with("code", first.code()).with("count", u64_of(count)))
@@ -94,28 +84,22 @@ fn opening(findings: &List<Problem>, is_cut: bool, layout: Layout) -> Vec<Block>
         Severity::Warning => ("warning", Some(Style::Warning)),
         Severity::Info => ("info", None),
     };
-    let heading = Message::new(keys::ANALYZE_FINDING)
-        .with("severity", severity)
-        .with("code", kind.name);
-    let mut blocks = vec![Block::heading(
-        layout.say(heading.with("count", u64_of(findings.len()))),
-        tone,
-    )];
+    let heading =
+        Message::new(keys::ANALYZE_FINDING).with("severity", severity).with("code", kind.name);
+    let mut blocks =
+        vec![Block::heading(layout.say(heading.with("count", u64_of(findings.len()))), tone)];
     let mut seen = BTreeSet::new();
-    let ids = sample
-        .iter()
-        .flat_map(|one| &one.groups)
-        .filter(|id| seen.insert(*id));
+    let ids = sample.iter().flat_map(|one| &one.groups).filter(|id| seen.insert(*id));
     let mut names = Vec::from_iter(ids.map(|id| layout.named(&**id)));
     if !names.is_empty() && (is_cut || sample.iter().any(|one| one.groups.len() > 1)) {
         let limit = if layout.all { usize::MAX } else { GROUPS_MAX };
         let has_more = names.len() > limit || findings.len() > sample.len();
         names.truncate(limit);
         names.extend(has_more.then(|| "…".to_owned()));
-        blocks.push(layout.line(
-            Message::new(keys::ANALYZE_AFFECTED).with("groups", names.join(", ")),
-            None,
-        ));
+        blocks.push(
+            layout
+                .line(Message::new(keys::ANALYZE_AFFECTED).with("groups", names.join(", ")), None),
+        );
     }
     blocks
 }
@@ -124,10 +108,7 @@ impl Remedies {
     fn add(&mut self, finding: &Problem) -> Vec<Block> {
         let steps = finding.steps();
         let own = wording(&steps, &self.target, self.layout);
-        let is_same = self
-            .pending
-            .as_ref()
-            .is_some_and(|(_, former)| *former == own);
+        let is_same = self.pending.as_ref().is_some_and(|(_, former)| *former == own);
         let mut blocks = if is_same { Vec::new() } else { self.flush() };
         self.pending = Some((steps, own));
         let message = finding.message.text_in(self.layout.locale);
@@ -163,10 +144,7 @@ impl Remedies {
 
 fn wording(steps: &[Step], target: &Target, layout: Layout) -> Wording {
     let one = |step: &Step| {
-        (
-            layout.say(step.prose()),
-            step.command.as_ref().map(|command| command.text(target)),
-        )
+        (layout.say(step.prose()), step.command.as_ref().map(|command| command.text(target)))
     };
     steps.iter().map(one).collect()
 }

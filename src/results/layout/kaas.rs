@@ -21,10 +21,7 @@ pub fn tables(report: Report, groups: List<GroupReport>) -> Tables {
             .map_or_else(|| "unknown".to_owned(), |slots| slots.to_string());
         let slots = Message::new(keys::ANALYZE_TRANSACTIONS).with("slots", slots);
         [
-            (
-                Table::Brokers,
-                layout.section(keys::ANALYZE_BROKERS, broker_table(&report, layout)),
-            ),
+            (Table::Brokers, layout.section(keys::ANALYZE_BROKERS, broker_table(&report, layout))),
             (
                 Table::Groups,
                 layout.section(
@@ -32,10 +29,7 @@ pub fn tables(report: Report, groups: List<GroupReport>) -> Tables {
                     group_table(&groups, report.assignment_accepted, layout),
                 ),
             ),
-            (
-                Table::Transactions,
-                layout.section(slots, transaction_table(&report, layout)),
-            ),
+            (Table::Transactions, layout.section(slots, transaction_table(&report, layout))),
         ]
     })
 }
@@ -47,21 +41,10 @@ pub fn state(health: Option<Health>) -> Message {
 
 fn broker_table(report: &Report, layout: Layout) -> Vec<Block> {
     let rows = report.brokers.iter().map(|broker| {
-        let counts = [
-            broker.slot,
-            broker.groups,
-            broker.explicit,
-            broker.transactions,
-            broker.partitions,
-        ];
-        let names = [
-            layout.named(&*broker.id),
-            layout.say(state(Some(broker.health))),
-        ];
-        names
-            .into_iter()
-            .chain(counts.map(Some).map(count))
-            .collect()
+        let counts =
+            [broker.slot, broker.groups, broker.explicit, broker.transactions, broker.partitions];
+        let names = [layout.named(&*broker.id), layout.say(state(Some(broker.health)))];
+        names.into_iter().chain(counts.map(Some).map(count)).collect()
     });
     let counts = [
         keys::COLUMN_SLOT,
@@ -129,11 +112,7 @@ fn transaction_table(report: &Report, layout: Layout) -> Vec<Block> {
     let rows = report.transactions.iter().map(|own| {
         vec![
             layout.named(&*own.transactional_id),
-            coordinator(
-                own.coordinator.as_deref(),
-                report.assignment_accepted,
-                layout,
-            ),
+            coordinator(own.coordinator.as_deref(), report.assignment_accepted, layout),
             own.slot.to_string(),
             own.state.to_owned(),
             own.producer_id.clone(),
@@ -142,25 +121,15 @@ fn transaction_table(report: &Report, layout: Layout) -> Vec<Block> {
         ]
     });
     let columns = [
-        layout.columns(
-            &[keys::COLUMN_TRANSACTION, keys::COLUMN_COORDINATOR],
-            &[keys::COLUMN_SLOT],
-        ),
-        layout.columns(
-            &[keys::COLUMN_STATE],
-            &[keys::COLUMN_PRODUCER, keys::COLUMN_EPOCH],
-        ),
+        layout.columns(&[keys::COLUMN_TRANSACTION, keys::COLUMN_COORDINATOR], &[keys::COLUMN_SLOT]),
+        layout.columns(&[keys::COLUMN_STATE], &[keys::COLUMN_PRODUCER, keys::COLUMN_EPOCH]),
         layout.columns(&[keys::COLUMN_GROUPS], &[]),
     ];
     layout.table(columns.concat(), &rows.collect())
 }
 
 fn coordinator(id: Option<&str>, is_accepted: bool, layout: Layout) -> String {
-    if is_accepted {
-        layout.named(id)
-    } else {
-        layout.say(keys::SHOW_UNKNOWN)
-    }
+    if is_accepted { layout.named(id) } else { layout.say(keys::SHOW_UNKNOWN) }
 }
 
 /// How the coordinator is selected, the notes, and what would move the group.
@@ -174,9 +143,7 @@ pub fn lookup(lookup: &Explanation, notes: &[Message], layout: Layout) -> Vec<Bl
     [
         layout.section(
             keys::EXPLAIN_LOOKUP,
-            [Block::numbered(
-                lookup.steps.iter().map(|step| text(&step.message)),
-            )],
+            [Block::numbered(lookup.steps.iter().map(|step| text(&step.message)))],
         ),
         layout.section(keys::ANALYZE_NOTES, [Block::items(notes.iter().map(text))]),
         layout.section(keys::EXPLAIN_CHANGES, changes),

@@ -19,28 +19,16 @@ pub fn tables(lag: Option<Lag>, brokers: Vec<BrokerReport>, groups: List<GroupRe
         groups.push(layout.line(keys::KAFKA_LEGEND, Style::Dim));
         [
             (Table::Lag, lag_tables(lag.as_ref(), layout)),
-            (
-                Table::Brokers,
-                layout.section(keys::KAFKA_BROKERS, broker_table(&brokers, layout)),
-            ),
+            (Table::Brokers, layout.section(keys::KAFKA_BROKERS, broker_table(&brokers, layout))),
             (Table::Groups, groups),
         ]
     })
 }
 
 fn broker_table(brokers: &[BrokerReport], layout: Layout) -> Vec<Block> {
-    let known = brokers
-        .iter()
-        .filter(|own| own.groups.or(own.replicas).or(own.leaders).is_some());
+    let known = brokers.iter().filter(|own| own.groups.or(own.replicas).or(own.leaders).is_some());
     let rows = known.map(|own| {
-        let counts = [
-            own.groups,
-            own.leaders,
-            own.preferred,
-            own.replicas,
-            own.in_sync,
-        ]
-        .map(count);
+        let counts = [own.groups, own.leaders, own.preferred, own.replicas, own.in_sync].map(count);
         [own.id.clone()].into_iter().chain(counts).collect()
     });
     let counts = [
@@ -50,10 +38,7 @@ fn broker_table(brokers: &[BrokerReport], layout: Layout) -> Vec<Block> {
         keys::COLUMN_REPLICAS,
         keys::COLUMN_IN_SYNC,
     ];
-    layout.table(
-        layout.columns(&[keys::COLUMN_BROKER], &counts),
-        &rows.collect(),
-    )
+    layout.table(layout.columns(&[keys::COLUMN_BROKER], &counts), &rows.collect())
 }
 
 pub fn lag_tables(lag: Option<&Lag>, layout: Layout) -> Vec<Block> {
@@ -69,17 +54,10 @@ pub fn lag_tables(lag: Option<&Lag>, layout: Layout) -> Vec<Block> {
             columns,
             layout.columns(&[], &[keys::COLUMN_LAG]),
         ];
-        layout.section(
-            name,
-            layout.short_table(columns.concat(), &rows, LAG_ROWS_MAX),
-        )
+        layout.section(name, layout.short_table(columns.concat(), &rows, LAG_ROWS_MAX))
     };
     let topics = lag.topics.iter().map(|own| {
-        row(
-            &own.group_id,
-            &[layout.named(&*own.topic), count(Some(own.partitions))],
-            own.lag,
-        )
+        row(&own.group_id, &[layout.named(&*own.topic), count(Some(own.partitions))], own.lag)
     });
     let partitions = lag.partitions.iter().map(|own| {
         row(
@@ -93,11 +71,7 @@ pub fn lag_tables(lag: Option<&Lag>, layout: Layout) -> Vec<Block> {
         )
     });
     let members = lag.members.iter().map(|own| {
-        row(
-            &own.group_id,
-            &[layout.named(&*own.member_id), count(Some(own.partitions))],
-            own.lag,
-        )
+        row(&own.group_id, &[layout.named(&*own.member_id), count(Some(own.partitions))], own.lag)
     });
     let places = [
         layout.columns(&[keys::COLUMN_TOPIC], &[keys::COLUMN_PARTITION]),
@@ -109,11 +83,7 @@ pub fn lag_tables(lag: Option<&Lag>, layout: Layout) -> Vec<Block> {
             layout.columns(&[keys::COLUMN_TOPIC], &[keys::COLUMN_PARTITIONS]),
             topics.collect(),
         ),
-        table(
-            keys::KAFKA_LAG_PARTITIONS,
-            places.concat(),
-            partitions.collect(),
-        ),
+        table(keys::KAFKA_LAG_PARTITIONS, places.concat(), partitions.collect()),
         table(
             keys::KAFKA_LAG_MEMBERS,
             layout.columns(&[keys::COLUMN_MEMBER], &[keys::COLUMN_PARTITIONS]),
@@ -132,9 +102,7 @@ pub fn group_table(groups: &List<GroupReport>, layout: Layout) -> Vec<Block> {
         let is_lower_bound =
             group.lag.is_some() && (group.is_partial || group.partitions_without_lag > 0);
         let lag = count(group.lag) + if is_lower_bound { "+" } else { "" };
-        let partition = group
-            .partition
-            .map_or_else(|| "-".to_owned(), |index| index.to_string());
+        let partition = group.partition.map_or_else(|| "-".to_owned(), |index| index.to_string());
         let [kind, state, assignor] =
             [&group.kind, &group.state, &group.assignor].map(|text| layout.named(text.as_deref()));
         vec![
@@ -149,10 +117,7 @@ pub fn group_table(groups: &List<GroupReport>, layout: Layout) -> Vec<Block> {
         ]
     });
     let columns = [
-        layout.columns(
-            &[keys::COLUMN_GROUP, keys::COLUMN_COORDINATOR],
-            &[keys::COLUMN_PARTITION],
-        ),
+        layout.columns(&[keys::COLUMN_GROUP, keys::COLUMN_COORDINATOR], &[keys::COLUMN_PARTITION]),
         layout.columns(
             &[keys::COLUMN_TYPE, keys::COLUMN_STATE, keys::COLUMN_ASSIGNOR],
             &[keys::COLUMN_MEMBERS, keys::COLUMN_LAG],

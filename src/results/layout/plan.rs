@@ -22,21 +22,13 @@ pub fn blocks(
     layout: Layout,
     name: Option<&String>,
 ) -> Vec<Block> {
-    let (plan, text) = (&rollout.plan, |message: &Message| {
-        message.text_in(layout.locale)
-    });
+    let (plan, text) = (&rollout.plan, |message: &Message| message.text_in(layout.locale));
     let moves = |moved: &[Move]| {
         let rows = List::from(moved.to_vec()).map(move |one| move_row(&one, layout));
         layout.short_table(move_columns(layout), &rows, MOVES_MAX)
     };
     let overview = layout.section(keys::PLAN_STEPS, step_table(plan, answer, system, layout));
-    let mut blocks = answer.blocks(
-        Layout {
-            all: false,
-            ..layout
-        },
-        name.map(String::as_str),
-    );
+    let mut blocks = answer.blocks(Layout { all: false, ..layout }, name.map(String::as_str));
     if !layout.has_sections() {
         blocks.extend(overview.into_iter().filter(|_| plan.moves > 0));
         blocks.extend(layout.section(keys::PLAN_NET_MOVES, moves(&plan.moved)));
@@ -45,28 +37,19 @@ pub fn blocks(
         );
         return blocks;
     }
-    blocks.extend(layout.section(
-        keys::PLAN_ASSUMPTIONS,
-        [Block::items(answer.notes.iter().map(text))],
-    ));
+    blocks.extend(
+        layout.section(keys::PLAN_ASSUMPTIONS, [Block::items(answer.notes.iter().map(text))]),
+    );
     blocks.extend(overview);
     let errors = Vec::from_iter(
-        plan.bill
-            .refusals
-            .iter()
-            .map(|own| format!("{} {}", grouped(own.count), own.error)),
+        plan.bill.refusals.iter().map(|own| format!("{} {}", grouped(own.count), own.error)),
     );
     blocks.extend(
         Message::new(keys::PLAN_ERRORS)
             .naming("errors", errors.join(", "))
             .map(|own| layout.line(own, None)),
     );
-    blocks.extend(
-        rollout
-            .order
-            .iter()
-            .map(|order| Block::line(text(&order.text), None)),
-    );
+    blocks.extend(rollout.order.iter().map(|order| Block::line(text(&order.text), None)));
     for (step, number) in plan.steps.iter().zip(1..) {
         blocks.extend(orrery_model::base::doc::section(
             format!("{number}. {}", text(&step.action)),
@@ -89,11 +72,7 @@ pub fn blocks(
 
 fn step_table(plan: &Plan, answer: &Answer, system: Flavor, layout: Layout) -> Vec<Block> {
     let mut brokers = Vec::new();
-    for load in plan
-        .load
-        .iter()
-        .chain(plan.steps.iter().flat_map(|step| &step.load))
-    {
+    for load in plan.load.iter().chain(plan.steps.iter().flat_map(|step| &step.load)) {
         if !brokers.contains(&&*load.broker) {
             brokers.push(&*load.broker);
         }
@@ -101,10 +80,7 @@ fn step_table(plan: &Plan, answer: &Answer, system: Flavor, layout: Layout) -> V
     let groups = |loads: &[Load]| {
         let of = |id: &&str| {
             count(
-                loads
-                    .iter()
-                    .find(|load| *load.broker == **id)
-                    .map(|load| load.entries + load.hash),
+                loads.iter().find(|load| *load.broker == **id).map(|load| load.entries + load.hash),
             )
         };
         Vec::from_iter(brokers.iter().map(of))
@@ -116,23 +92,13 @@ fn step_table(plan: &Plan, answer: &Answer, system: Flavor, layout: Layout) -> V
         [moves, rebalances, unserved, unconsumed]
     }));
     // Zeros would suggest that no record waits for a new leader, which is not counted.
-    let has_unconsumed = figures
-        .iter()
-        .any(|[.., own]| !matches!(own, Amount::Exact(0)));
+    let has_unconsumed = figures.iter().any(|[.., own]| !matches!(own, Amount::Exact(0)));
     let shown = 3 + usize::from(has_unconsumed);
-    let unserved = if system == Flavor::Kafka {
-        keys::COLUMN_CANNOT_COMMIT
-    } else {
-        keys::COLUMN_UNSERVED
-    };
+    let unserved =
+        if system == Flavor::Kafka { keys::COLUMN_CANNOT_COMMIT } else { keys::COLUMN_UNSERVED };
     let costs = layout.columns(
         &[],
-        &[
-            keys::COLUMN_MOVES,
-            keys::COLUMN_REBALANCES,
-            unserved,
-            keys::COLUMN_UNCONSUMED,
-        ],
+        &[keys::COLUMN_MOVES, keys::COLUMN_REBALANCES, unserved, keys::COLUMN_UNCONSUMED],
     );
     let names = brokers.iter().map(|id| format!(">{}", layout.named(*id)));
     let columns = [layout.say(keys::COLUMN_STEP), String::new()]
@@ -150,22 +116,11 @@ fn step_table(plan: &Plan, answer: &Answer, system: Flavor, layout: Layout) -> V
         groups(&plan.load),
     ]
     .concat();
-    let rows = plan
-        .steps
-        .iter()
-        .zip(figures)
-        .zip(1_usize..)
-        .map(|((step, figures), number)| {
-            let cells = [number.to_string(), step.action.text_in(layout.locale)].into_iter();
-            cells
-                .chain(figures.map(amount).into_iter().take(shown))
-                .chain(groups(&step.load))
-                .collect()
-        });
-    let mut blocks = layout.table(
-        columns.collect(),
-        &[start].into_iter().chain(rows).collect(),
-    );
+    let rows = plan.steps.iter().zip(figures).zip(1_usize..).map(|((step, figures), number)| {
+        let cells = [number.to_string(), step.action.text_in(layout.locale)].into_iter();
+        cells.chain(figures.map(amount).into_iter().take(shown)).chain(groups(&step.load)).collect()
+    });
+    let mut blocks = layout.table(columns.collect(), &[start].into_iter().chain(rows).collect());
     blocks.push(layout.line(
         Message::new(keys::PLAN_LEGEND).with("unconsumed", has_unconsumed.to_string()),
         Style::Dim,

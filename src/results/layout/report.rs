@@ -42,18 +42,10 @@ impl Details {
         let totals = (errors + warnings > 0)
             .then(|| Message::new(keys::ANALYZE_TOTALS).with("counts", vec![counts]));
         // With all parts, the answer's notes have the finding's kind and place, and the same counts.
-        let summary = described
-            .and(answer.notes.first())
-            .cloned()
-            .into_iter()
-            .chain(totals);
-        let summary = summary
-            .filter(|_| !layout.all)
-            .map(|text| layout.line(text, Style::Dim));
+        let summary = described.and(answer.notes.first()).cloned().into_iter().chain(totals);
+        let summary = summary.filter(|_| !layout.all).map(|text| layout.line(text, Style::Dim));
         let mut start = answer.blocks(layout, names.first().map(String::as_str));
-        start.extend(apart(
-            summary.chain(self.pseudonyms.map(|key| layout.line(key, None))),
-        ));
+        start.extend(apart(summary.chain(self.pseudonyms.map(|key| layout.line(key, None)))));
 
         let (mut listed, mut notes) = (Vec::new(), Vec::new());
         for findings in &self.kinds {
@@ -77,22 +69,15 @@ impl Details {
         for (table, blocks) in (self.tables)(layout) {
             match layout.has_sections() || relevant.contains(&table) {
                 true => end.extend(blocks),
-                false => end.extend(
-                    blocks
-                        .first()
-                        .map(|_| layout.withheld(keys::ANALYZE_OTHER_TABLES)),
-                ),
+                false => {
+                    end.extend(blocks.first().map(|_| layout.withheld(keys::ANALYZE_OTHER_TABLES)))
+                }
             }
         }
         if !notes.is_empty() {
             end.extend(layout.section(keys::ANALYZE_NOTES, [Block::items(notes)]));
             end.push(layout.withheld(keys::ANALYZE_NOTES_DETAIL));
         }
-        Box::new(
-            start
-                .into_iter()
-                .chain(findings::sections(listed, answer, layout))
-                .chain(end),
-        )
+        Box::new(start.into_iter().chain(findings::sections(listed, answer, layout)).chain(end))
     }
 }

@@ -37,22 +37,15 @@ impl TypeVisitor for Declarations {
         if let Some((id, _)) = self.1.get(&name) {
             return assert_eq!(*id, TypeId::of::<T>(), "two types are named {name}");
         }
-        let text = format!(
-            "{}export {}",
-            T::docs().unwrap_or_default(),
-            T::decl(&self.0)
-        );
+        let text = format!("{}export {}", T::docs().unwrap_or_default(), T::decl(&self.0));
         self.1.insert(name, (TypeId::of::<T>(), text));
         T::visit_dependencies(self);
     }
 }
 
 fn union<S: AsRef<str>>(name: &str, words: impl IntoIterator<Item = S>) -> String {
-    let mut words = Vec::from_iter(
-        words
-            .into_iter()
-            .map(|word| format!("\n  | {:?}", word.as_ref())),
-    );
+    let mut words =
+        Vec::from_iter(words.into_iter().map(|word| format!("\n  | {:?}", word.as_ref())));
     words.sort();
     words.dedup();
     format!("export type {name} ={};", words.concat())
@@ -62,11 +55,7 @@ fn union<S: AsRef<str>>(name: &str, words: impl IntoIterator<Item = S>) -> Strin
 fn kinds_of_events() -> String {
     let kinds = EventName::VARIANTS.iter().map(|kind| {
         let (name, comment) = (format!("{kind:?}"), kind.get_documentation().unwrap());
-        format!(
-            "\n  /** {comment} */\n  | \"{}{}\"",
-            name[..1].to_lowercase(),
-            &name[1..]
-        )
+        format!("\n  /** {comment} */\n  | \"{}{}\"", name[..1].to_lowercase(), &name[1..])
     });
     format!(
         "/** The kind of a `ClusterEvent`. Each comment starts with where it occurs. A filter for a kind of the other system matches nothing. */\nexport type What ={};",
@@ -77,11 +66,7 @@ fn kinds_of_events() -> String {
 /// `KeptShare` as `kept-share`.
 fn kebab(variant: &&str) -> String {
     let word = |(at, ch): (usize, char)| {
-        if at > 0 && ch.is_uppercase() {
-            format!("-{ch}")
-        } else {
-            ch.to_string()
-        }
+        if at > 0 && ch.is_uppercase() { format!("-{ch}") } else { ch.to_string() }
     };
     String::from_iter(variant.chars().enumerate().map(word)).to_lowercase()
 }
@@ -98,9 +83,7 @@ fn in_typescripts_terms(text: &str) -> String {
     let text = snake.replace_all(&text, |name: &Captures<'_>| {
         let mut words = name[0].split('_');
         let first = words.next().unwrap().to_owned();
-        words.fold(first, |all, word| {
-            all + &word[..1].to_uppercase() + &word[1..]
-        })
+        words.fold(first, |all, word| all + &word[..1].to_uppercase() + &word[1..])
     });
     let text = replaced(&text, r"/\*\*\n \* (.*)\n \*/", "/** $1 */");
     let text = replaced(&text, r"(?m) $", "");
@@ -154,26 +137,18 @@ fn the_types_of_the_package_are_those_of_the_results() {
         .chain(kafka::rules::ALL)
         .chain(client::rules::ALL)
         .map(|rule| rule.id.to_owned());
-    let design_rules = RuleId::VARIANTS
-        .iter()
-        .filter(|name| **name != "Coordinator")
-        .map(kebab);
+    let design_rules = RuleId::VARIANTS.iter().filter(|name| **name != "Coordinator").map(kebab);
     let unions = [
         kinds_of_events(),
         union("Assignor", Assignor::ALL.map(Assignor::as_str)),
         union("AssignedWhy", Why::VARIANTS.iter().map(kebab)),
         union(
             "AssignorException",
-            Exception::VARIANTS
-                .iter()
-                .map(|name| format!("{name}Exception")),
+            Exception::VARIANTS.iter().map(|name| format!("{name}Exception")),
         ),
         union(
             "FindingCode",
-            [System::Kaas, System::Kafka]
-                .into_iter()
-                .flat_map(findings_in)
-                .map(|kind| kind.name),
+            [System::Kaas, System::Kafka].into_iter().flat_map(findings_in).map(|kind| kind.name),
         ),
         union("Metric", Metric::VARIANTS),
         union("RuleId", rules.chain(design_rules)),

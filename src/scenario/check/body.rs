@@ -56,17 +56,11 @@ pub(crate) struct Body {
 
 impl Body {
     pub(super) const fn request(version: u64) -> Self {
-        Self {
-            version,
-            is_pattern: false,
-        }
+        Self { version, is_pattern: false }
     }
 
     pub(super) const fn pattern(version: u64) -> Self {
-        Self {
-            version,
-            is_pattern: true,
-        }
+        Self { version, is_pattern: true }
     }
 
     /// Checks the fields of a message.
@@ -108,9 +102,7 @@ impl Body {
     ) -> Result<(), Problem> {
         let mut bytes = BYTES.iter().filter(|(_, decoded)| *decoded == given.key);
         let Some((bytes, _)) = bytes.find(|(bytes, _)| {
-            fields
-                .iter()
-                .any(|known| known.name == *bytes && known.kind != Type::Struct)
+            fields.iter().any(|known| known.name == *bytes && known.kind != Type::Struct)
         }) else {
             return Err(unknown(path, given.at, &given.key, fields, self.version));
         };
@@ -144,9 +136,7 @@ impl Body {
         }
         if value.kind == Kind::Null {
             let allowed = self.is_pattern
-                || field
-                    .nullable
-                    .is_some_and(|versions| within(versions, self.version));
+                || field.nullable.is_some_and(|versions| within(versions, self.version));
             return need(allowed, path, value, || {
                 Message::new(keys::SCENARIO_NULL).with("version", self.version)
             });
@@ -164,9 +154,7 @@ impl Body {
             return Ok(());
         }
         if field.kind == Type::Struct {
-            need(is_object(value), path, value, || {
-                wrong_type(value, "object")
-            })?;
+            need(is_object(value), path, value, || wrong_type(value, "object"))?;
             return self.check(value, &field.fields, path);
         }
         if self.is_pattern && field.name.to_ascii_lowercase().ends_with("errorcode") {
@@ -218,9 +206,7 @@ impl Body {
         if self.is_pattern && (looks_like_matcher(value) || text(value) == Some("?")) {
             return pattern(value, path);
         }
-        need(is_object(value), path, value, || {
-            wrong_type(value, "object")
-        })?;
+        need(is_object(value), path, value, || wrong_type(value, "object"))?;
         for given in members(value) {
             let path = path.key(&given.key);
             let is_right = match (given.key.as_str(), &given.value.kind) {
@@ -265,9 +251,7 @@ impl Body {
         if self.is_pattern && (looks_like_matcher(value) || text(value) == Some("?")) {
             return pattern(value, path);
         }
-        need(is_object(value), path, value, || {
-            wrong_type(value, "object")
-        })?;
+        need(is_object(value), path, value, || wrong_type(value, "object"))?;
         for given in members(value) {
             let are_partitions = list(&given.value)
                 .is_some_and(|all| all.iter().all(|one| integer(one).is_some_and(|n| n >= 0)));
@@ -306,11 +290,7 @@ fn whole_digits(text: &str) -> Option<i128> {
         return None;
     }
     // More digits than an i128 holds are out of every range, too.
-    Some(text.parse().unwrap_or(if text.starts_with('-') {
-        i128::MIN
-    } else {
-        i128::MAX
-    }))
+    Some(text.parse().unwrap_or(if text.starts_with('-') { i128::MIN } else { i128::MAX }))
 }
 
 const SUBSCRIPTION: &str = "topics, ownedPartitions, userData, generationId, rackId, version";

@@ -29,10 +29,8 @@ impl Context {
         if let (Some(Add), Some(value), Some(id)) =
             (command, field("broker"), text_of(step, "broker"))
         {
-            let same = self
-                .brokers
-                .iter()
-                .find(|other| **other != id && node_id(other) == node_id(id));
+            let same =
+                self.brokers.iter().find(|other| **other != id && node_id(other) == node_id(id));
             if let Some(other) = same {
                 return Err(path.key("broker").problem(value, same_node(id, other)));
             }
@@ -58,12 +56,7 @@ impl Context {
             }
         }
         if let (Some(value), Some(id)) = (field("id"), text_of(step, "id")) {
-            need(
-                self.clients.contains_key(id),
-                &path.key("id"),
-                value,
-                || no_client(id),
-            )?;
+            need(self.clients.contains_key(id), &path.key("id"), value, || no_client(id))?;
         }
         volume_path(step, path)
     }
@@ -135,8 +128,7 @@ impl Context {
                 self.topics.remove(topic);
             }
             _ => {
-                self.topics
-                    .insert(topic.to_owned(), partitions.unwrap_or(1));
+                self.topics.insert(topic.to_owned(), partitions.unwrap_or(1));
             }
         }
         Ok(())
@@ -198,10 +190,9 @@ impl Context {
 fn protocol_fields(protocol: GroupProtocol, step: &Json, path: &Path<'_>) -> Checked {
     let (other, fields): (_, &[&str]) = match protocol {
         GroupProtocol::Classic => (GroupProtocol::Consumer, &["remoteAssignor"]),
-        GroupProtocol::Consumer => (
-            GroupProtocol::Classic,
-            &["assignor", "sessionTimeoutMs", "heartbeatIntervalMs"],
-        ),
+        GroupProtocol::Consumer => {
+            (GroupProtocol::Classic, &["assignor", "sessionTimeoutMs", "heartbeatIntervalMs"])
+        }
     };
     let Some(&name) = fields.iter().find(|name| member(step, name).is_some()) else {
         return client_pattern(protocol, step, path);

@@ -119,9 +119,7 @@ impl Context {
                 return Err(other_flavor_command(source, self.flavor, path).into());
             }
             Content::RollingRestart(_) => {
-                return Err(path
-                    .problem(source, keys::SCENARIO_ROLLING_RESTART.into())
-                    .into());
+                return Err(path.problem(source, keys::SCENARIO_ROLLING_RESTART.into()).into());
             }
             Content::Action(action) => action,
         };
@@ -150,9 +148,7 @@ impl Context {
     fn advance(&mut self, at: Millis, source: &Json, path: &Path<'_>) -> Checked {
         let not_before = |key, time: Millis, limit: Millis| {
             need(time >= limit, &path.key(key), field(source, key), || {
-                Message::new(keys::SCENARIO_TIME_BACK)
-                    .with("value", time)
-                    .with("limit", limit)
+                Message::new(keys::SCENARIO_TIME_BACK).with("value", time).with("limit", limit)
             })
         };
         not_before("at", at, self.at)?;
@@ -182,23 +178,15 @@ impl Context {
         };
         if let Some(named) = self.requests.get(name) {
             let version = named.request.version;
-            need(
-                named.api.has_response_path(rest, version),
-                path,
-                value,
-                || {
-                    Message::new(keys::SCENARIO_REFERENCE_FIELD)
-                        .with("value", text)
-                        .with("request", &*named.api.name)
-                        .with("version", version)
-                },
-            )?;
-            return need(
-                !needs_response || !self.is_pending(name),
-                path,
-                value,
-                || Message::new(keys::SCENARIO_PENDING).with("value", name),
-            );
+            need(named.api.has_response_path(rest, version), path, value, || {
+                Message::new(keys::SCENARIO_REFERENCE_FIELD)
+                    .with("value", text)
+                    .with("request", &*named.api.name)
+                    .with("version", version)
+            })?;
+            return need(!needs_response || !self.is_pending(name), path, value, || {
+                Message::new(keys::SCENARIO_PENDING).with("value", name)
+            });
         }
         need(self.clients.contains_key(name), path, value, || {
             Message::new(keys::SCENARIO_REFERENCE_UNKNOWN).with("value", text)

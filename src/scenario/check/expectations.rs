@@ -30,9 +30,7 @@ impl Context {
             }
         }
         if let ("expectClient", Some(id)) = (kind, text_of(step, kind)) {
-            need(self.clients.contains_key(id), &path.key(kind), step, || {
-                no_client(id)
-            })?;
+            need(self.clients.contains_key(id), &path.key(kind), step, || no_client(id))?;
         }
         for field in ["is", "always", "never"] {
             if let Some(value) = member(step, field).filter(|value| is_object(value)) {
@@ -40,9 +38,7 @@ impl Context {
             }
         }
         if kind == "expectOwner" && member(step, "txn").is_some_and(is_true) {
-            need(self.is_kaas(), &path.key("txn"), step, || {
-                flavor_only("txn", "kaas")
-            })?;
+            need(self.is_kaas(), &path.key("txn"), step, || flavor_only("txn", "kaas"))?;
         }
         if let ("expectCount", Some(what)) = (kind, member(step, kind)) {
             let path = path.key(kind);
@@ -61,9 +57,7 @@ impl Context {
         if let Some((value, from)) =
             member(step, "from").and_then(|value| Some((value, unsigned(value)?)))
         {
-            need(from <= self.at, &path.key("from"), value, || {
-                ahead(from, self.at)
-            })?;
+            need(from <= self.at, &path.key("from"), value, || ahead(from, self.at))?;
         }
         Ok(())
     }
@@ -71,10 +65,9 @@ impl Context {
     /// Fields of a pattern that only some systems have, or that name an error.
     fn expected(&self, kind: &str, value: &Json, path: &Path<'_>) -> Checked {
         if kind == "expectOwner" {
-            for (key, flavor, fits) in [
-                ("tier", "kaas", self.is_kaas()),
-                ("partition", "kafka", !self.is_kaas()),
-            ] {
+            for (key, flavor, fits) in
+                [("tier", "kaas", self.is_kaas()), ("partition", "kafka", !self.is_kaas())]
+            {
                 let fits = fits || member(value, key).is_none();
                 need(fits, &path.key(key), value, || flavor_only(key, flavor))?;
             }
@@ -105,29 +98,19 @@ impl Context {
                     || Message::new(keys::SCENARIO_READERS).with("value", brief_text(of)),
                 )?;
             }
-            Some("client") => need(self.clients.contains_key(of), &path.key("of"), step, || {
-                no_client(of)
-            })?,
+            Some("client") => {
+                need(self.clients.contains_key(of), &path.key("of"), step, || no_client(of))?
+            }
             _ => {}
         }
         let mut before: Option<u64> = None;
-        for (at, pair) in member(step, "is")
-            .and_then(list)
-            .unwrap_or_default()
-            .iter()
-            .enumerate()
-        {
+        for (at, pair) in member(step, "is").and_then(list).unwrap_or_default().iter().enumerate() {
             let Some([value, _]) = list(pair) else {
                 continue;
             };
             let Some(ms) = unsigned(value) else { continue };
             let rises = before.is_none_or(|before| ms > before);
-            need(
-                rises && ms <= self.at,
-                &path.key("is").index(at),
-                value,
-                || ahead(ms, self.at),
-            )?;
+            need(rises && ms <= self.at, &path.key("is").index(at), value, || ahead(ms, self.at))?;
             before = Some(ms);
         }
         Ok(())

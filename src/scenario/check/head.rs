@@ -73,11 +73,7 @@ fn brokers(file: &Json, head: &Head, report: &mut Report<'_>) {
         .unwrap_or(Config::default().offsets_topic_num_partitions.into());
     let limit = OFFSETS_PARTITIONS_MAX.into();
     if let Err(error) = limits::within("offsets partitions", partitions, limit) {
-        report(
-            "config",
-            member(file, "config").unwrap_or(file),
-            error.message(),
-        );
+        report("config", member(file, "config").unwrap_or(file), error.message());
     }
     for key in ["offsetsLeaders", "offsetsReplicas"] {
         for entry in member(file, key).map(members).unwrap_or_default() {
@@ -85,11 +81,7 @@ fn brokers(file: &Json, head: &Head, report: &mut Report<'_>) {
             if number.is_ok_and(|number| number >= partitions) {
                 report(key, &entry.value, no_partition(&entry.key, partitions));
             }
-            for broker in entry
-                .value
-                .as_array()
-                .unwrap_or(std::slice::from_ref(&entry.value))
-            {
+            for broker in entry.value.as_array().unwrap_or(std::slice::from_ref(&entry.value)) {
                 known(key, broker, head, report);
             }
         }
@@ -110,9 +102,8 @@ fn volume(file: &Json, head: &Head, report: &mut Report<'_>) {
     let files = head.setup.volume.iter();
     let bytes = u64_of(files.map(|(path, text)| path.len() + text.len()).sum());
     if bytes > VOLUME_MAX {
-        let message = Message::new(keys::SCENARIO_VOLUME_SIZE)
-            .with("value", bytes)
-            .with("limit", VOLUME_MAX);
+        let message =
+            Message::new(keys::SCENARIO_VOLUME_SIZE).with("value", bytes).with("limit", VOLUME_MAX);
         report("volume", volume.unwrap_or(file), message);
     }
     let files = volume.map(members).unwrap_or_default().iter();
@@ -128,18 +119,11 @@ fn session_limits(config: &Json, report: &mut Report<'_>) {
         let own = member(config, key).and_then(unsigned);
         own.unwrap_or_else(|| u64::from(default))
     };
-    let least = limit(
-        "groupMinSessionTimeoutMs",
-        default.group_min_session_timeout_ms,
-    );
-    let most = limit(
-        "groupMaxSessionTimeoutMs",
-        default.group_max_session_timeout_ms,
-    );
+    let least = limit("groupMinSessionTimeoutMs", default.group_min_session_timeout_ms);
+    let most = limit("groupMaxSessionTimeoutMs", default.group_max_session_timeout_ms);
     if least > most {
-        let message = Message::new(keys::SCENARIO_SESSION_LIMITS)
-            .with("least", least)
-            .with("most", most);
+        let message =
+            Message::new(keys::SCENARIO_SESSION_LIMITS).with("least", least).with("most", most);
         report("config", config, message);
     }
 }

@@ -25,9 +25,7 @@ pub(crate) fn pattern(value: &Json, path: &Path<'_>) -> Result<(), Problem> {
 
 /// Whether an object has a key that starts with `$`, and so must be a valid matcher.
 pub(crate) fn looks_like_matcher(value: &Json) -> bool {
-    members(value)
-        .iter()
-        .any(|field| field.key.starts_with('$'))
+    members(value).iter().any(|field| field.key.starts_with('$'))
 }
 
 /// Checks a matcher; `each` checks the patterns in it.
@@ -58,23 +56,18 @@ pub(super) fn matcher(
             let Some(parts) = list(operand) else {
                 return Err(path.problem(operand, wrong_type(operand, "array")));
             };
-            need(
-                key == "$ordered" || !parts.is_empty(),
-                &path,
-                operand,
-                || {
-                    let message = Message::new(keys::SCENARIO_COUNT).with("value", "0");
-                    message.with("side", "least").with("limit", "1")
-                },
-            )?;
+            need(key == "$ordered" || !parts.is_empty(), &path, operand, || {
+                let message = Message::new(keys::SCENARIO_COUNT).with("value", "0");
+                message.with("side", "least").with("limit", "1")
+            })?;
             for (at, part) in parts.iter().enumerate() {
                 each(part, &path.index(at), key)?;
             }
             Ok(())
         }
-        "$atMost" | "$atLeast" => need(integer(operand).is_some(), &path, operand, || {
-            wrong_type(operand, "integer")
-        }),
+        "$atMost" | "$atLeast" => {
+            need(integer(operand).is_some(), &path, operand, || wrong_type(operand, "integer"))
+        }
         "$any" => need(is_true(operand), &path, operand, || {
             Message::new(keys::SCENARIO_NOT_ONE_OF)
                 .with("value", brief(operand))

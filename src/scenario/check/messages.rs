@@ -25,9 +25,7 @@ pub(super) fn no_client(id: &str) -> Message {
 }
 
 pub(super) fn no_partition(number: &str, limit: u64) -> Message {
-    Message::new(keys::SCENARIO_PARTITION)
-        .with("value", number)
-        .with("limit", limit)
+    Message::new(keys::SCENARIO_PARTITION).with("value", number).with("limit", limit)
 }
 
 pub(super) fn same_node(one: &str, other: &str) -> Message {
@@ -38,15 +36,11 @@ pub(super) fn same_node(one: &str, other: &str) -> Message {
 }
 
 pub(super) fn flavor_only(thing: &str, flavor: &str) -> Message {
-    Message::new(keys::SCENARIO_FLAVOR_ONLY)
-        .with("value", thing)
-        .with("flavor", flavor)
+    Message::new(keys::SCENARIO_FLAVOR_ONLY).with("value", thing).with("flavor", flavor)
 }
 
 pub(super) fn ahead(ms: u64, now: u64) -> Message {
-    Message::new(keys::SCENARIO_TIME_AHEAD)
-        .with("value", ms)
-        .with("limit", now)
+    Message::new(keys::SCENARIO_TIME_AHEAD).with("value", ms).with("limit", now)
 }
 
 pub(crate) fn name_taken(name: &str) -> Message {

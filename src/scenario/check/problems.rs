@@ -16,18 +16,13 @@ pub(crate) fn error_name(value: &Json) -> Message {
 
 /// The message for a value of the wrong type.
 pub(crate) fn wrong_type(value: &Json, expected: &str) -> Message {
-    Message::new(keys::SCENARIO_TYPE)
-        .with("value", brief(value))
-        .with("expected", expected)
+    Message::new(keys::SCENARIO_TYPE).with("value", brief(value)).with("expected", expected)
 }
 
 /// The message for a number, length or count outside `range`.
 pub(crate) fn out_of_range(key: Key, value: i128, range: &RangeInclusive<i128>) -> Message {
-    let (side, limit) = if value < *range.start() {
-        ("least", range.start())
-    } else {
-        ("most", range.end())
-    };
+    let (side, limit) =
+        if value < *range.start() { ("least", range.start()) } else { ("most", range.end()) };
     Message::new(key)
         .with("value", value.to_string())
         .with("side", side)
@@ -41,11 +36,7 @@ pub(crate) fn need(
     value: &Json,
     message: impl FnOnce() -> Message,
 ) -> Result<(), Problem> {
-    if holds {
-        Ok(())
-    } else {
-        Err(path.problem(value, message()))
-    }
+    if holds { Ok(()) } else { Err(path.problem(value, message())) }
 }
 
 /// Adds the arguments `from` and `to` to a message.

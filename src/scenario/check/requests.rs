@@ -28,9 +28,7 @@ impl Context {
     ) -> Result<Action, Vec<Problem>> {
         let (request, mut checked) = self.request(step, source, path);
         if let Some(name) = request.name.as_ref().filter(|name| self.is_taken(name)) {
-            checked = Err(path
-                .key("as")
-                .problem(field(source, "as"), name_taken(name)));
+            checked = Err(path.key("as").problem(field(source, "as"), name_taken(name)));
         }
         // An invalid request is remembered too, so that its problem causes no further ones.
         self.remember(&request);
@@ -39,11 +37,7 @@ impl Context {
         if let Some(expected) = &request.expected {
             problems.extend(self.response(expected, source, path).err());
         }
-        if problems.is_empty() {
-            Ok(Action::Request(Box::new(request)))
-        } else {
-            Err(problems)
-        }
+        if problems.is_empty() { Ok(Action::Request(Box::new(request))) } else { Err(problems) }
     }
 
     /// Fills in the defaults of a request and checks everything except its name and expectation.
@@ -54,10 +48,7 @@ impl Context {
         path: &Path<'_>,
     ) -> (Request, Checked) {
         let api = step.request.0;
-        let join = step
-            .member
-            .as_ref()
-            .and_then(|name| self.requests.get(&name.0));
+        let join = step.member.as_ref().and_then(|name| self.requests.get(&name.0));
         let default_broker = self.brokers.first().map_or("", String::as_str);
         let request = step.resolve(source, join.map(|join| &join.request), default_broker);
         let checked = self
@@ -76,14 +67,8 @@ impl Context {
         if let Some(name) = &request.name
             && let Some(api) = api(&request.rpc)
         {
-            let named = Arc::new(NamedRequest {
-                request: request.clone(),
-                api,
-                sent_at: self.at,
-            });
-            Arc::make_mut(&mut self.requests)
-                .entry(name.clone())
-                .or_insert(named);
+            let named = Arc::new(NamedRequest { request: request.clone(), api, sent_at: self.at });
+            Arc::make_mut(&mut self.requests).entry(name.clone()).or_insert(named);
         }
     }
 
@@ -153,16 +138,12 @@ impl Context {
         let name = expected.name.as_str();
         let fail = |key| {
             let value = source.get("expect").unwrap_or(field(source, "as"));
-            Err(path
-                .key("expect")
-                .problem(value, Message::new(key).with("value", name)))
+            Err(path.key("expect").problem(value, Message::new(key).with("value", name)))
         };
         let Some(named) = self.requests.get(name).cloned() else {
             return fail(keys::SCENARIO_REQUEST_UNKNOWN);
         };
-        let pattern = source
-            .get("response")
-            .filter(|pattern| pattern.as_str() != Some("?"));
+        let pattern = source.get("response").filter(|pattern| pattern.as_str() != Some("?"));
         if let Some(pattern) = pattern {
             self.response_pattern(pattern, &named, &path.key("response"))?;
         }

@@ -37,14 +37,8 @@ impl Head {
     pub fn start(&self, seed: Option<u64>) -> Result<Simulation, ModelError> {
         let seed = seed.or(self.seed).unwrap_or_default();
         let setup = match self.flavor {
-            Flavor::Kaas => Setup::Kaas(kaas::command::Setup {
-                seed,
-                ..self.setup.clone()
-            }),
-            Flavor::Kafka => Setup::Kafka(kafka::cluster::Setup {
-                seed,
-                ..self.kafka.clone()
-            }),
+            Flavor::Kaas => Setup::Kaas(kaas::command::Setup { seed, ..self.setup.clone() }),
+            Flavor::Kafka => Setup::Kafka(kafka::cluster::Setup { seed, ..self.kafka.clone() }),
         };
         Simulation::new(&setup)
     }
@@ -78,9 +72,8 @@ impl Scenario {
     ) -> Result<[Simulation; 2], P::Error> {
         let mut simulation = self.start(None)?;
         simulation.set_retention(retention);
-        let (earlier, later) = self
-            .steps
-            .split_at(self.steps.partition_point(|step| step.at < time));
+        let (earlier, later) =
+            self.steps.split_at(self.steps.partition_point(|step| step.at < time));
         play(earlier, &mut simulation, progress).await?;
         simulation.run_to(time, progress).await?;
         let before = simulation.clone();
@@ -128,9 +121,7 @@ impl Scenario {
         index: usize,
         cluster: &kaas::cluster::Cluster,
     ) -> Option<kaas::command::Command> {
-        let touch = self
-            .touch_at(index)
-            .filter(|touch| touch.is_first(cluster))?;
+        let touch = self.touch_at(index).filter(|touch| touch.is_first(cluster))?;
         Some(kaas::command::Command::Touch {
             group: touch.group.to_owned(),
             broker: Some(touch.broker.to_owned()),
@@ -141,10 +132,7 @@ impl Scenario {
 /// Whether a touch failed only because its broker is down. In a scenario that is a closed
 /// connection and not an error.
 pub(super) const fn is_unreachable_broker(error: &ModelError) -> bool {
-    matches!(
-        error,
-        ModelError::BrokerDown { .. } | ModelError::UnknownBroker { .. }
-    )
+    matches!(error, ModelError::BrokerDown { .. } | ModelError::UnknownBroker { .. })
 }
 
 impl Step {
@@ -170,10 +158,9 @@ impl Action {
         let command = match self {
             Self::Cluster(command) => Command::Kaas(command.clone()),
             Self::Kafka(command) => Command::Kafka(command.clone()),
-            Self::Client { id, command } => Command::Client {
-                id: id.clone(),
-                command: command.clone(),
-            },
+            Self::Client { id, command } => {
+                Command::Client { id: id.clone(), command: command.clone() }
+            }
             Self::NetworkFault(fault) => Command::NetworkFault(fault.clone()),
             Self::Heal(between) => Command::Heal(between.clone()),
             Self::Request(request) => {
@@ -225,10 +212,7 @@ fn leader_assignments(
     join: &str,
     simulation: &Simulation,
 ) -> Result<Vec<(Arc<str>, Bytes)>, Message> {
-    let response = simulation
-        .network()
-        .exchange(join)
-        .and_then(Exchange::response);
+    let response = simulation.network().exchange(join).and_then(Exchange::response);
     let Some(Response::JoinGroup(joined)) = response else {
         return Ok(Vec::new());
     };

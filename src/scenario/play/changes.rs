@@ -22,11 +22,8 @@ pub(crate) struct ChangeTracker {
 
 impl ChangeTracker {
     pub(crate) fn new(system: &System) -> Self {
-        let mut tracker = Self {
-            groups: BTreeSet::new(),
-            brokers: BTreeSet::new(),
-            written: BTreeMap::new(),
-        };
+        let mut tracker =
+            Self { groups: BTreeSet::new(), brokers: BTreeSet::new(), written: BTreeMap::new() };
         // Of the initial state, only the coordinators are written.
         for query in tracker.queries(system) {
             if !matches!(query, StateQuery::Owner { .. }) {
@@ -70,11 +67,7 @@ impl ChangeTracker {
                 }
                 (StateQuery::Log { .. }, _) => {
                     let known = before.as_ref().and_then(list).map_or(0, <[Json]>::len);
-                    let new = list(&value)
-                        .unwrap_or_default()
-                        .iter()
-                        .skip(known)
-                        .map(escaped);
+                    let new = list(&value).unwrap_or_default().iter().skip(known).map(escaped);
                     steps.push(query.step(at, array(new)));
                 }
                 (StateQuery::Applied { .. }, _) if value.kind != Kind::Null => {
@@ -109,28 +102,14 @@ impl ChangeTracker {
         self.brokers.extend(system.cluster().all_brokers());
         let mut queries = Vec::new();
         for group in &self.groups {
-            queries.push(StateQuery::Owner {
-                id: group.to_string(),
-                via: None,
-                txn: false,
-            });
-            queries.push(StateQuery::Entry {
-                group: group.to_string(),
-            });
+            queries.push(StateQuery::Owner { id: group.to_string(), via: None, txn: false });
+            queries.push(StateQuery::Entry { group: group.to_string() });
         }
         for broker in &self.brokers {
-            queries.push(StateQuery::Applied {
-                broker: broker.to_string(),
-            });
-            queries.push(StateQuery::Resident {
-                broker: broker.to_string(),
-            });
-            queries.push(StateQuery::List {
-                broker: broker.to_string(),
-            });
-            queries.push(StateQuery::Log {
-                broker: broker.to_string(),
-            });
+            queries.push(StateQuery::Applied { broker: broker.to_string() });
+            queries.push(StateQuery::Resident { broker: broker.to_string() });
+            queries.push(StateQuery::List { broker: broker.to_string() });
+            queries.push(StateQuery::Log { broker: broker.to_string() });
         }
         queries
     }

@@ -32,19 +32,13 @@ pub struct SystemComparison {
 /// # Errors
 /// The scenario cannot be translated, or a run exceeds a limit.
 pub fn compare_systems(scenario: &Scenario) -> Result<SystemComparison, RunError> {
-    let Translation {
-        scenario: other,
-        left_out,
-    } = translate(scenario)?;
+    let Translation { scenario: other, left_out } = translate(scenario)?;
     let last = |scenario: &Scenario| scenario.steps.last().map_or(0, |step| step.at);
     let end = last(scenario).max(last(&other)) + SETTLE_MS;
     let text = other.to_text();
     let flavors = [scenario, &other].map(|scenario| scenario.head.flavor.as_str());
     Ok(SystemComparison {
-        heard: response_counts(
-            &Playback::new(scenario.clone(), end)?,
-            &Playback::new(other, end)?,
-        ),
+        heard: response_counts(&Playback::new(scenario.clone(), end)?, &Playback::new(other, end)?),
         flavors,
         left_out,
         scenario: text,
@@ -122,11 +116,7 @@ impl Tally {
 fn answer(event: &Event) -> Option<(&'static str, &'static str)> {
     match &event.what {
         EventKind::Answered { api: None, .. } => Some(("", "DISCONNECTED")),
-        EventKind::Answered {
-            api: Some(api),
-            error,
-            ..
-        } => Some((api.as_str(), error.as_str())),
+        EventKind::Answered { api: Some(api), error, .. } => Some((api.as_str(), error.as_str())),
         EventKind::JoinRefused => Some(("JoinGroup", ErrorCode::NotCoordinator.as_str())),
         _ => None,
     }

@@ -105,20 +105,12 @@ impl EventLog {
     pub(crate) fn evaluate(&self, query: &StateQuery, simulation: &Simulation) -> Observed {
         let now = simulation.now();
         match query {
-            StateQuery::Timeline {
-                timeline,
-                from,
-                changes,
-            } => {
+            StateQuery::Timeline { timeline, from, changes } => {
                 let values = self.values(timeline, *from);
                 Observed::One(if *changes {
                     number(values.len().saturating_sub(1))
                 } else {
-                    array(
-                        values
-                            .into_iter()
-                            .map(|(at, value)| array([number(at), value])),
-                    )
+                    array(values.into_iter().map(|(at, value)| array([number(at), value])))
                 })
             }
             StateQuery::Count { what, from } => Observed::One(number(match what {
@@ -128,11 +120,7 @@ impl EventLog {
                     };
                     u64_of(simulation.network().requests().filter(counts).count())
                 }
-                CountQuery::Events {
-                    kind,
-                    broker,
-                    group,
-                } => {
+                CountQuery::Events { kind, broker, group } => {
                     let counts = |event: &&Event| {
                         event.at >= *from
                             && kind.is(event)
@@ -153,10 +141,7 @@ impl EventLog {
         let values = own.map(|(_, values)| values.as_slice()).unwrap_or_default();
         let (before, after): (Vec<_>, Vec<_>) =
             values.iter().cloned().partition(|(at, _)| *at <= from);
-        let first = before
-            .into_iter()
-            .next_back()
-            .map(|(_, value)| (from, value));
+        let first = before.into_iter().next_back().map(|(_, value)| (from, value));
         first.into_iter().chain(after).collect()
     }
 }
@@ -181,13 +166,7 @@ impl TimelineQuery {
         };
         match self {
             Self::Coordinator { of, broker } => {
-                let lowest = || {
-                    system
-                        .cluster()
-                        .live_brokers()
-                        .first()
-                        .map(ToString::to_string)
-                };
+                let lowest = || system.cluster().live_brokers().first().map(ToString::to_string);
                 match broker.clone().or_else(lowest) {
                     None => string_or_null(None),
                     Some(via) => field(&StateQuery::owner(of, Some(via)), "broker"),
@@ -195,15 +174,12 @@ impl TimelineQuery {
             }
             Self::Claimants { of } => field(&StateQuery::owner(of, None), "claimants"),
             Self::State { of, broker } => {
-                let query = StateQuery::Group {
-                    group: of.clone(),
-                    broker: broker.clone(),
-                };
+                let query = StateQuery::Group { group: of.clone(), broker: broker.clone() };
                 field(&query, "state")
             }
-            Self::Client { of } => clients
-                .get(of)
-                .map_or(NULL, |client| string(client.state().as_str())),
+            Self::Client { of } => {
+                clients.get(of).map_or(NULL, |client| string(client.state().as_str()))
+            }
             Self::Readers { of, group } => {
                 let reads = |client: &Consumer| {
                     let passes = |group: &String| *client.settings().group == **group;
@@ -229,10 +205,8 @@ impl crate::step::EventFilter {
             Self::OffsetsRemoved => matches!(what, EventKind::OffsetsRemoved { .. }),
             Self::Rebalance => matches!(
                 what,
-                EventKind::StateChanged {
-                    to: GroupState::PreparingRebalance,
-                    ..
-                } | EventKind::GroupEpochBumped { .. }
+                EventKind::StateChanged { to: GroupState::PreparingRebalance, .. }
+                    | EventKind::GroupEpochBumped { .. }
             ),
             Self::Recompute => matches!(what, EventKind::Recomputed { .. }),
             Self::Move => matches!(

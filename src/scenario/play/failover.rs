@@ -48,10 +48,8 @@ impl NoFailover {
             false => still_waiting(&mut *copy(simulation.system(), switch_on), groups),
         };
         let groups = waiting(groups, false);
-        (!groups.is_empty()).then(|| Self {
-            is_switched_off: waiting(groups.clone(), true).is_empty(),
-            groups,
-        })
+        (!groups.is_empty())
+            .then(|| Self { is_switched_off: waiting(groups.clone(), true).is_empty(), groups })
     }
 }
 
@@ -106,10 +104,9 @@ pub(crate) fn expand(file: &Json) -> Result<Cow<'_, Json>, ScenarioError> {
     };
     let mut head = file.clone();
     let defaults = match syntax::mode(value, FIELD)? {
-        Elections::Auto if text_of(&head, "flavor") == Some(Flavor::Kafka.as_str()) => vec![
-            ("elections", string("auto")),
-            ("brokers", array(KAFKA_BROKERS.map(string))),
-        ],
+        Elections::Auto if text_of(&head, "flavor") == Some(Flavor::Kafka.as_str()) => {
+            vec![("elections", string("auto")), ("brokers", array(KAFKA_BROKERS.map(string)))]
+        }
         Elections::Auto if text_of(&head, "flavor") == Some(Flavor::Kaas.as_str()) => {
             vec![("elections", string("auto")), ("clock", string("auto"))]
         }

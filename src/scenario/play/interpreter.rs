@@ -85,11 +85,7 @@ impl Interpreter {
         let start = without_steps(in_version(read_json(head)?, version), files)?;
         let mut simulation = start.start(None)?;
         simulation.set_retention(Retention::Events);
-        Ok(Self {
-            parser: StepParser::new(&start.head),
-            simulation,
-            journal: Journal::new(start),
-        })
+        Ok(Self { parser: StepParser::new(&start.head), simulation, journal: Journal::new(start) })
     }
 
     /// Applies a `cluster`, `client` or `request` step now. kaas also accepts `touch`.
@@ -100,15 +96,11 @@ impl Interpreter {
         let source = read_json(step)?;
         let action = self.parse(&source)?;
         action
-            .apply(
-                crate::written::poll_variation_percent(&source),
-                &mut self.simulation,
-                None,
-            )
+            .apply(crate::written::poll_variation_percent(&source), &mut self.simulation, None)
             .map_err(|error| match error {
-                ModelError::InvalidRequestStep { reason } => invalid(&Path::Root, &source, reason),
-                error => error.into(),
-            })?;
+            ModelError::InvalidRequestStep { reason } => invalid(&Path::Root, &source, reason),
+            error => error.into(),
+        })?;
         self.journal.push(self.simulation.now(), step);
         if let Action::Request(request) = &action {
             self.parser.remember(request);
@@ -118,16 +110,13 @@ impl Interpreter {
             let cluster = self.simulation.cluster();
             let topics = cluster.partition_counts().iter();
             self.parser.add_brokers(cluster.all_brokers());
-            self.parser
-                .set_topics(topics.map(|(topic, count)| (topic, *count)));
+            self.parser.set_topics(topics.map(|(topic, count)| (topic, *count)));
         }
         Ok(())
     }
 
     fn parse(&self, source: &Json) -> Result<Action, RunError> {
-        let is_for_clients = ["request", "client"]
-            .iter()
-            .any(|key| member(source, key).is_some())
+        let is_for_clients = ["request", "client"].iter().any(|key| member(source, key).is_some())
             || matches!(
                 ClusterCommand::of(source),
                 Some(
@@ -204,11 +193,7 @@ impl Interpreter {
     /// The cluster, if the system is kaas.
     #[must_use]
     pub fn kaas(&self) -> Option<&Cluster> {
-        self.simulation
-            .system()
-            .kaas()
-            .ok()
-            .map(|cluster| &**cluster)
+        self.simulation.system().kaas().ok().map(|cluster| &**cluster)
     }
 }
 

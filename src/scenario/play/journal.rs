@@ -21,12 +21,7 @@ pub struct Journal {
 
 impl Journal {
     pub(super) const fn new(start: Scenario) -> Self {
-        Self {
-            start,
-            steps: Vec::new(),
-            count: 0,
-            bytes: 0,
-        }
+        Self { start, steps: Vec::new(), count: 0, bytes: 0 }
     }
 
     pub(super) fn push(&mut self, at: Millis, step: &str) {
@@ -50,14 +45,9 @@ impl Journal {
         }
         let mut builder = ScenarioBuilder::new(self.start.head.clone());
         for (at, text) in &self.steps {
-            builder
-                .push(*at, &without_touch(read_json(text).ok()?))
-                .ok()?;
+            builder.push(*at, &without_touch(read_json(text).ok()?)).ok()?;
         }
-        Some(Scenario {
-            source: self.start.source.clone(),
-            ..builder.finish()
-        })
+        Some(Scenario { source: self.start.source.clone(), ..builder.finish() })
     }
 }
 

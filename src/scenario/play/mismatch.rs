@@ -20,31 +20,17 @@ impl Mismatch {
     }
 
     pub(super) fn at(path: &str, expected: Json, actual: Json) -> Self {
-        let difference = Difference {
-            path: path.to_owned(),
-            expected,
-            got: actual.clone(),
-        };
-        Self {
-            differences: vec![difference],
-            actual,
-        }
+        let difference = Difference { path: path.to_owned(), expected, got: actual.clone() };
+        Self { differences: vec![difference], actual }
     }
 }
 
 pub(super) fn check(observed: &Observed, expectation: &Expectation) -> Option<Mismatch> {
-    let (pattern, actual) = (
-        &with_exact_maps(&expectation.query, &expectation.pattern),
-        observed.value(),
-    );
+    let (pattern, actual) =
+        (&with_exact_maps(&expectation.query, &expectation.pattern), observed.value());
     let is_split = matches!(observed, Observed::Split(_));
-    let whole = |expected: Json| {
-        vec![Difference {
-            path: "$".to_owned(),
-            expected,
-            got: actual.clone(),
-        }]
-    };
+    let whole =
+        |expected: Json| vec![Difference { path: "$".to_owned(), expected, got: actual.clone() }];
     let differences = match (&expectation.query, expectation.moment) {
         (StateQuery::Log { .. }, _) => log_differences(pattern, actual),
         // While brokers disagree there is no value that could match.
@@ -58,10 +44,7 @@ pub(super) fn check(observed: &Observed, expectation: &Expectation) -> Option<Mi
         _ if is_split => whole(pattern.clone()),
         (query, _) => differences(pattern, actual, is_exact(query)),
     };
-    (!differences.is_empty()).then(|| Mismatch {
-        differences,
-        actual: actual.clone(),
-    })
+    (!differences.is_empty()).then(|| Mismatch { differences, actual: actual.clone() })
 }
 
 /// Maps of offsets and assignments match exactly: they may have no further keys.
@@ -100,17 +83,9 @@ const fn is_exact(query: &StateQuery) -> bool {
 
 fn log_differences(pattern: &Json, actual: &Json) -> Vec<Difference> {
     let lines = list(actual).unwrap_or_default();
-    let each = |key: &str| {
-        member(pattern, key)
-            .and_then(list)
-            .unwrap_or_default()
-            .iter()
-    };
-    let missing = each("contains").filter(|wanted| {
-        !lines
-            .iter()
-            .any(|line| differences(wanted, line, false).is_empty())
-    });
+    let each = |key: &str| member(pattern, key).and_then(list).unwrap_or_default().iter();
+    let missing = each("contains")
+        .filter(|wanted| !lines.iter().any(|line| differences(wanted, line, false).is_empty()));
     let missing = missing.map(|wanted| Difference {
         path: "$".to_owned(),
         expected: object([("$contains", wanted.clone())]),

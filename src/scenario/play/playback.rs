@@ -215,8 +215,7 @@ impl Playback {
             events: u32_of(self.events.len()),
         };
         let entries = self.record_assignments(self.len() + 1).unwrap_or_default();
-        self.history
-            .commit(frame, cost + u64_of(entries) / EVENTS_PER_COST);
+        self.history.commit(frame, cost + u64_of(entries) / EVENTS_PER_COST);
         within("events", u64_of(self.events.len()), EVENTS_MAX)
     }
 
@@ -299,8 +298,7 @@ impl Playback {
         self.history = self.history.branch(usize_of(frames));
         self.next_step = self.frames().last().map_or(0, |frame| frame.next_step);
         self.deadlines = 0;
-        self.rejected
-            .retain(|(step, _)| usize_of(*step) < self.next_step);
+        self.rejected.retain(|(step, _)| usize_of(*step) < self.next_step);
         self.assignments.retain(|change| change.frames <= frames);
     }
 
@@ -321,10 +319,7 @@ impl Playback {
     pub fn time(&self, frames: u32) -> Millis {
         match frames.checked_sub(1) {
             _ if frames >= self.len() => self.end(),
-            Some(last) => self
-                .frames()
-                .get(usize_of(last))
-                .map_or(0, |frame| frame.at),
+            Some(last) => self.frames().get(usize_of(last)).map_or(0, |frame| frame.at),
             None => 0,
         }
     }
@@ -405,10 +400,7 @@ impl Playback {
 
     /// The position just before a step with this time and index runs.
     pub fn frames_before(&self, at: Millis, step: usize) -> u32 {
-        u32_of(
-            self.frames()
-                .partition_point(|frame| (frame.at, frame.next_step) <= (at, step)),
-        )
+        u32_of(self.frames().partition_point(|frame| (frame.at, frame.next_step) <= (at, step)))
     }
 
     /// The state at a position, at most at the end.
@@ -434,13 +426,7 @@ impl Playback {
                 events.any(|event| matches!(event.what, EventKind::StateChanged { .. }))
             }
             Stride::Rebalance => events.any(|event| {
-                matches!(
-                    event.what,
-                    EventKind::StateChanged {
-                        to: GroupState::Stable,
-                        ..
-                    }
-                )
+                matches!(event.what, EventKind::StateChanged { to: GroupState::Stable, .. })
             }),
         }
     }
@@ -454,10 +440,7 @@ impl Playback {
         one.or(other)?;
         let events = u32_of(same);
         Some(Divergence {
-            frames: u32_of(
-                self.frames()
-                    .partition_point(|frame| frame.events <= events),
-            ),
+            frames: u32_of(self.frames().partition_point(|frame| frame.events <= events)),
             one,
             other,
         })
@@ -474,19 +457,17 @@ fn drop_routine_heartbeats(events: &mut Vec<Event>) {
     if !events.iter().any(is_group_heartbeat) {
         return events.retain(|event| !is_successful_heartbeat(event));
     }
-    let notable = events
-        .iter()
-        .filter_map(|event| match (&event.what, &event.because) {
-            (EventKind::Answered { request, .. }, Cause::Request { request: cause })
-                if request == cause =>
-            {
-                None
-            }
-            (EventKind::Answered { request, .. }, _) | (_, Cause::Request { request }) => {
-                Some(request.clone())
-            }
-            _ => None,
-        });
+    let notable = events.iter().filter_map(|event| match (&event.what, &event.because) {
+        (EventKind::Answered { request, .. }, Cause::Request { request: cause })
+            if request == cause =>
+        {
+            None
+        }
+        (EventKind::Answered { request, .. }, _) | (_, Cause::Request { request }) => {
+            Some(request.clone())
+        }
+        _ => None,
+    });
     let notable: BTreeSet<_> = notable.collect();
     events.retain(|event| match &event.what {
         EventKind::Answered { request, .. }

@@ -54,12 +54,7 @@ pub(super) fn play<'s>(
     simulation: &mut Simulation,
     observer: &mut impl StepObserver<'s>,
 ) -> Result<(), Aborted> {
-    let aborted = |step| {
-        move |error: ModelError| Aborted {
-            step,
-            reason: error.message(),
-        }
-    };
+    let aborted = |step| move |error: ModelError| Aborted { step, reason: error.message() };
     let mut index = 0;
     while let Some(step) = scenario.steps.get(index) {
         advance(step.at, simulation, observer).map_err(aborted(index))?;
@@ -69,16 +64,11 @@ pub(super) fn play<'s>(
         let consumed = applied.steps;
         if observer.reads_result(step) {
             // Reading the result counts as a step of its own, so timers that are due run first.
-            simulation
-                .advance_observed(step.at, Some(observer))
-                .map_err(aborted(index))?;
+            simulation.advance_observed(step.at, Some(observer)).map_err(aborted(index))?;
         }
         observer
             .after_step(index, step, applied, simulation)
-            .map_err(|reason| Aborted {
-                step: index,
-                reason,
-            })?;
+            .map_err(|reason| Aborted { step: index, reason })?;
         index += consumed;
     }
     match observer.observes_until() {
@@ -95,10 +85,7 @@ fn advance<'s>(
     observer: &mut impl StepObserver<'s>,
 ) -> Result<(), ModelError> {
     simulation.keep_intermediate_states(observer.needs_intermediate_states());
-    while let Some(next) = observer
-        .next_sample(simulation)
-        .filter(|next| *next <= time)
-    {
+    while let Some(next) = observer.next_sample(simulation).filter(|next| *next <= time) {
         simulation.advance_observed(next, Some(observer))?;
         observer.sample(simulation);
     }

@@ -62,21 +62,17 @@ impl StateQuery {
     fn on_kaas(&self, cluster: &Cluster) -> Observed {
         Observed::One(match self {
             Self::Owner { id, via, txn } => return owner(cluster, id, via.as_deref(), *txn),
-            Self::Entry { group } => cluster
-                .file_view()
-                .and_then(|view| view.entry_of(group))
-                .map_or(NULL, |entry| {
-                    object([
-                        ("broker", string(&*entry.broker)),
-                        ("epoch", number(entry.epoch)),
-                    ])
-                }),
+            Self::Entry { group } => {
+                cluster.file_view().and_then(|view| view.entry_of(group)).map_or(NULL, |entry| {
+                    object([("broker", string(&*entry.broker)), ("epoch", number(entry.epoch))])
+                })
+            }
             Self::Resident { broker } => ids(&cluster.resident(broker)),
             Self::List { broker } => ids(&cluster.list(broker)),
             Self::Log { broker } => log(cluster, broker),
-            Self::Applied { broker } => cluster
-                .applied(broker)
-                .map_or(NULL, |view| Assignment::to_json(view.assignment())),
+            Self::Applied { broker } => {
+                cluster.applied(broker).map_or(NULL, |view| Assignment::to_json(view.assignment()))
+            }
             Self::File { path, .. } => cluster.file_text(path).map_or(NULL, |text| file(&text)),
             // These are evaluated alike in both systems.
             Self::Group { .. }
@@ -90,9 +86,7 @@ impl StateQuery {
     /// Evaluates the query on the clients. Other queries give `null`.
     pub(crate) fn on_clients(&self, clients: &Clients, now: Millis) -> Observed {
         Observed::One(match self {
-            Self::Client { id } => clients
-                .get(id)
-                .map_or(NULL, |client| client_json(client, now)),
+            Self::Client { id } => clients.get(id).map_or(NULL, |client| client_json(client, now)),
             Self::Readers { group } => readers(clients, group),
             _ => NULL,
         })
@@ -160,25 +154,16 @@ fn is_of_client(event: &Event, id: &str) -> bool {
 
 fn owner(cluster: &Cluster, id: &str, via: Option<&str>, txn: bool) -> Observed {
     let ask = |via: &str| {
-        if txn {
-            cluster.transaction_owner(id, Some(via))
-        } else {
-            cluster.owner(id, Some(via))
-        }
+        if txn { cluster.transaction_owner(id, Some(via)) } else { cluster.owner(id, Some(via)) }
     };
     let live = cluster.live();
     let claimants = if txn {
-        let claims = live
-            .iter()
-            .filter(|broker| ask(broker).broker.as_ref() == Some(*broker));
+        let claims = live.iter().filter(|broker| ask(broker).broker.as_ref() == Some(*broker));
         array(claims.map(|broker| string(&**broker)))
     } else {
         ids(&cluster.claimants(id))
     };
-    let unowned = CoordinatorLookup {
-        broker: None,
-        tier: Tier::None,
-    };
+    let unowned = CoordinatorLookup { broker: None, tier: Tier::None };
     let answers: Vec<_> = match via {
         Some(via) => vec![ask(via)],
         None => live.iter().map(|broker| ask(broker)).collect(),
@@ -225,28 +210,12 @@ fn client_json(client: &Consumer, now: Millis) -> Json {
         ("state", string(client.state().as_str())),
         ("assignment", assignment(held)),
         ("rebalances", number(client.assignments_received())),
-        (
-            "lastError",
-            string_or_null(client.last_error().map(ErrorCode::as_str)),
-        ),
+        ("lastError", string_or_null(client.last_error().map(ErrorCode::as_str))),
         ("positions", of_each(held.offsets(now))),
-        (
-            "committed",
-            of_each(
-                held.commits()
-                    .map(|(at, offset)| (at.clone(), offset))
-                    .collect(),
-            ),
-        ),
+        ("committed", of_each(held.commits().map(|(at, offset)| (at.clone(), offset)).collect())),
     ];
-    let member_state = client
-        .member_state()
-        .map(|state| ("memberState", string(state.as_str())));
-    fields.extend(
-        members(&object(more.into_iter().chain(member_state)))
-            .iter()
-            .cloned(),
-    );
+    let member_state = client.member_state().map(|state| ("memberState", string(state.as_str())));
+    fields.extend(members(&object(more.into_iter().chain(member_state))).iter().cloned());
     object(fields.into_iter().map(|field| (field.key, field.value)))
 }
 
@@ -255,10 +224,7 @@ pub(crate) fn client_facts(client: &Consumer) -> Json {
     object([
         ("memberId", string(&**client.member_id())),
         ("generationId", number(client.generation())),
-        (
-            "coordinator",
-            string_or_null(client.coordinator().map(|broker| &**broker)),
-        ),
+        ("coordinator", string_or_null(client.coordinator().map(|broker| &**broker))),
     ])
 }
 
@@ -273,11 +239,7 @@ fn assignment(held: &Positions) -> Json {
 }
 
 fn readers(clients: &Clients, group: &str) -> Json {
-    let own = || {
-        clients
-            .iter()
-            .filter(|(_, client)| *client.settings().group == *group)
-    };
+    let own = || clients.iter().filter(|(_, client)| *client.settings().group == *group);
     let held = own().flat_map(|(id, client)| {
         let partitions = client.consumed();
         partitions.map(move |partition| (partition.clone(), id.clone()))
@@ -286,28 +248,21 @@ fn readers(clients: &Clients, group: &str) -> Json {
     held.sort_by(|(left, _), (right, _)| left.cmp(right));
     let most = held.iter().map(|(_, readers)| readers.len()).max();
     let read: BTreeSet<&Partition> = held.iter().map(|(partition, _)| partition).collect();
-    let wanted: BTreeSet<Partition> = own()
-        .flat_map(|(_, client)| client.subscribed_partitions())
-        .collect();
+    let wanted: BTreeSet<Partition> =
+        own().flat_map(|(_, client)| client.subscribed_partitions()).collect();
     let unread = wanted.iter().filter(|partition| !read.contains(partition));
     object([
         ("unread", number(u64_of(unread.count()))),
         ("maxReaders", number(most.unwrap_or_default())),
         (
             "partitions",
-            object(
-                held.iter()
-                    .map(|(partition, readers)| (name(partition), ids(readers))),
-            ),
+            object(held.iter().map(|(partition, readers)| (name(partition), ids(readers)))),
         ),
     ])
 }
 
 fn answer_fields(answer: &CoordinatorLookup) -> [(&'static str, Json); 2] {
-    [
-        ("broker", string_or_null(answer.broker.as_deref())),
-        ("tier", string(answer.tier.as_str())),
-    ]
+    [("broker", string_or_null(answer.broker.as_deref())), ("tier", string(answer.tier.as_str()))]
 }
 
 fn log(cluster: &Cluster, broker: &str) -> Json {

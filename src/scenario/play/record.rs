@@ -28,13 +28,8 @@ pub fn record(text: &str, all: bool, options: ParseOptions<'_>) -> Result<String
     if !problems.is_empty() {
         return Err(ScenarioError { problems });
     }
-    let scenario = checked(
-        &without_duplicates(file),
-        ParseOptions {
-            allow_placeholders: true,
-            ..options
-        },
-    )?;
+    let scenario =
+        checked(&without_duplicates(file), ParseOptions { allow_placeholders: true, ..options })?;
     let steps = record_steps(&scenario, all)
         .map_err(|aborted| ScenarioError::of(problem(&scenario, aborted.step, aborted.reason)))?;
     let head = scenario.head_source();
@@ -60,13 +55,6 @@ fn find_duplicate_keys(json: &Json, path: &Path<'_>, out: &mut Vec<Problem>) {
 }
 
 pub(crate) fn problem(scenario: &Scenario, index: usize, message: Message) -> Problem {
-    let at = scenario
-        .steps
-        .get(index)
-        .map(|step| step.source.at)
-        .unwrap_or_default();
-    Path::Root
-        .key("steps")
-        .index(scenario.written_index(index))
-        .problem_at(at, message)
+    let at = scenario.steps.get(index).map(|step| step.source.at).unwrap_or_default();
+    Path::Root.key("steps").index(scenario.written_index(index)).problem_at(at, message)
 }

@@ -25,10 +25,8 @@ use crate::{Flavor, Scenario};
 
 /// The scenario's steps with their placeholders filled or, with `all`, with new expectations.
 pub(super) fn record_steps(scenario: &Scenario, all: bool) -> Result<Vec<Json>, Aborted> {
-    let mut simulation = scenario.start(None).map_err(|error| Aborted {
-        step: 0,
-        reason: error.message(),
-    })?;
+    let mut simulation =
+        scenario.start(None).map_err(|error| Aborted { step: 0, reason: error.message() })?;
     let tracks_changes = all && scenario.head.flavor == Flavor::Kaas;
     let mut recorder = Recorder {
         scenario,
@@ -43,9 +41,7 @@ pub(super) fn record_steps(scenario: &Scenario, all: bool) -> Result<Vec<Json>, 
     };
     play(scenario, &mut simulation, &mut recorder)?;
     if let Some(changes) = &mut recorder.changes {
-        recorder
-            .steps
-            .extend(changes.final_state(simulation.system()));
+        recorder.steps.extend(changes.final_state(simulation.system()));
     }
     Ok(recorder.steps)
 }
@@ -115,10 +111,7 @@ impl<'s> StepObserver<'s> for Recorder<'s> {
     fn sample(&mut self, simulation: &Simulation) {
         self.write_responses(simulation);
         self.write_groups(simulation);
-        let changes = self
-            .changes
-            .as_mut()
-            .map(|tracker| tracker.changes(simulation.system()));
+        let changes = self.changes.as_mut().map(|tracker| tracker.changes(simulation.system()));
         for step in changes.unwrap_or_default() {
             self.write(simulation.now(), step);
         }
@@ -209,8 +202,7 @@ impl Recorder<'_> {
                 (Some(_), _) => {
                     let actual = response_json_for(exchange?, response)?;
                     let write = |value: &Json| {
-                        self.response_pattern(value)
-                            .unwrap_or_else(|| escaped(value))
+                        self.response_pattern(value).unwrap_or_else(|| escaped(value))
                     };
                     put(&mut source, "response", filled(response, &actual, &write)?);
                 }
@@ -239,9 +231,8 @@ impl Recorder<'_> {
         let pattern = resolve(&expectation.pattern, Usage::Pattern, simulation).ok()?;
         let write = |value: &Json| self.pattern(value).unwrap_or_else(|| escaped(value));
         let pattern = filled(&pattern, &value, &write)?;
-        let holder = members(&source)
-            .iter()
-            .find(|field| PLACEHOLDER_FIELDS.contains(&field.key.as_str()));
+        let holder =
+            members(&source).iter().find(|field| PLACEHOLDER_FIELDS.contains(&field.key.as_str()));
         if let Some(key) = holder.map(|field| field.key.clone()) {
             put(&mut source, &key, pattern);
         }
@@ -251,10 +242,8 @@ impl Recorder<'_> {
     /// Writes the responses that have arrived, and that they were still pending 1 ms earlier.
     fn write_responses(&mut self, simulation: &Simulation) {
         let now = simulation.now();
-        let arrived: Vec<_> = self
-            .pending
-            .extract_if(.., |name| received(name, simulation).is_some())
-            .collect();
+        let arrived: Vec<_> =
+            self.pending.extract_if(.., |name| received(name, simulation).is_some()).collect();
         if now > self.last_step_at {
             for name in &arrived {
                 let fields = [
@@ -283,10 +272,7 @@ impl Recorder<'_> {
         let now = simulation.now();
         let known: Vec<_> = self.groups.keys().cloned().collect();
         for group in simulation.cluster().all_groups().into_iter().chain(known) {
-            let query = StateQuery::Group {
-                group: group.to_string(),
-                broker: None,
-            };
+            let query = StateQuery::Group { group: group.to_string(), broker: None };
             let value = query.on_system(simulation.system()).value().clone();
             if self.groups.get(&group) != Some(&value) {
                 let fields = [
@@ -323,19 +309,13 @@ impl Recorder<'_> {
                 None if is_generated(text) => return None,
                 None => return Some(escaped(value)),
             },
-            Kind::Array(items) => Kind::Array(
-                items
-                    .iter()
-                    .map(|item| self.pattern(item))
-                    .collect::<Option<_>>()?,
-            ),
+            Kind::Array(items) => {
+                Kind::Array(items.iter().map(|item| self.pattern(item)).collect::<Option<_>>()?)
+            }
             Kind::Object(_) => {
                 let fields = members(value).iter().filter_map(|field| {
                     let value = self.pattern(&field.value)?;
-                    Some(Member {
-                        value,
-                        ..field.clone()
-                    })
+                    Some(Member { value, ..field.clone() })
                 });
                 Kind::Object(fields.collect())
             }
@@ -348,9 +328,7 @@ impl Recorder<'_> {
 /// The response to the named request, if it has reached the sender.
 fn received<'s>(name: &str, simulation: &'s Simulation) -> Option<&'s Json> {
     let exchange = simulation.network().exchange(name)?;
-    exchange
-        .received(simulation.now())
-        .and(response_json(exchange))
+    exchange.received(simulation.now()).and(response_json(exchange))
 }
 
 /// Whether the text ends like a generated member id: a UUID in Kafka, 16 hex digits in kaas.
@@ -372,11 +350,7 @@ fn put(source: &mut Json, key: &str, value: Json) {
     if let Kind::Object(fields) = &mut source.kind {
         match fields.iter_mut().find(|field| field.key == key) {
             Some(field) => field.value = value,
-            None => fields.push(Member {
-                key: key.to_owned(),
-                at: source.at,
-                value,
-            }),
+            None => fields.push(Member { key: key.to_owned(), at: source.at, value }),
         }
     }
 }

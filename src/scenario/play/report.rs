@@ -113,9 +113,8 @@ impl RunReport {
         };
         for failure in &self.failures {
             let place = Message::new(keys::SCENARIO_RUN_STEP).with("file", file);
-            let place = place
-                .with("step", failure.step.to_string())
-                .with("at", failure.at.to_string());
+            let place =
+                place.with("step", failure.step.to_string()).with("at", failure.at.to_string());
             line(&mut out, place.text_in(locale));
             line(&mut out, format!("  {}", failure.written));
             if let Some(moment) = failure.moment {
@@ -162,7 +161,5 @@ pub fn total<'r>(reports: impl IntoIterator<Item = &'r RunReport>) -> String {
 /// [`total`] from counts.
 #[must_use]
 pub fn total_of(all: u64, failed: u64) -> Message {
-    Message::new(keys::SCENARIO_RUN_TOTAL)
-        .with("count", all)
-        .with("failed", failed.to_string())
+    Message::new(keys::SCENARIO_RUN_TOTAL).with("count", all).with("failed", failed.to_string())
 }

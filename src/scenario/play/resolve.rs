@@ -52,18 +52,14 @@ fn resolve_within(
             None => Kind::String(text.clone()),
         },
         Kind::Array(items) => {
-            let items = items
-                .iter()
-                .map(|item| resolve_within(item, usage, in_members, simulation));
+            let items =
+                items.iter().map(|item| resolve_within(item, usage, in_members, simulation));
             Kind::Array(items.collect::<Result<_, _>>()?)
         }
         Kind::Object(fields) => {
             let fields = fields.iter().map(|field| {
                 let is_bytes = usage == Usage::Pattern
-                    && field
-                        .value
-                        .as_str()
-                        .is_some_and(|text| reference(text).is_none())
+                    && field.value.as_str().is_some_and(|text| reference(text).is_none())
                     && BYTES.iter().any(|(name, _)| *name == field.key)
                     && (in_members || field.key != "metadata");
                 let value = if is_bytes {
@@ -72,11 +68,7 @@ fn resolve_within(
                     let in_members = in_members || field.key == "members";
                     resolve_within(&field.value, usage, in_members, simulation)?
                 };
-                Ok(Member {
-                    key: field.key.clone(),
-                    at: field.at,
-                    value,
-                })
+                Ok(Member { key: field.key.clone(), at: field.at, value })
             });
             Kind::Object(fields.collect::<Result<_, Message>>()?)
         }

@@ -79,14 +79,7 @@ pub fn run_with(
     let result = play(scenario, &mut simulation, &mut assertions);
     if assertions.log.omitted > 0 && !assertions.failures.is_empty() {
         // A failure lists its last related events, which may be old traffic.
-        return run_with(
-            scenario,
-            seed,
-            RunOptions {
-                drops_traffic: false,
-                ..options
-            },
-        );
+        return run_with(scenario, seed, RunOptions { drops_traffic: false, ..options });
     }
     assertions.failures.sort_by_key(|failure| failure.step);
     for failure in &mut assertions.failures {
@@ -160,10 +153,8 @@ impl<'s> StepObserver<'s> for Assertions<'s> {
         applied: AppliedStep,
         simulation: &Simulation,
     ) -> Result<(), Message> {
-        self.state_watches
-            .retain(|watch| watch.until.includes(step.at));
-        self.pending_watches
-            .retain(|watch| watch.until.includes(step.at));
+        self.state_watches.retain(|watch| watch.until.includes(step.at));
+        self.pending_watches.retain(|watch| watch.until.includes(step.at));
         let indexed = (index, step);
         let checked = match (applied.result, &step.action) {
             (Err(error), _) => Err(error.message()),
@@ -177,10 +168,8 @@ impl<'s> StepObserver<'s> for Assertions<'s> {
         };
         if let Err(reason) = checked {
             let possible = string(Message::new(keys::SCENARIO_RUN_POSSIBLE).text());
-            let mismatch = Mismatch {
-                actual: NULL,
-                ..Mismatch::whole(possible, string(reason.text()))
-            };
+            let mismatch =
+                Mismatch { actual: NULL, ..Mismatch::whole(possible, string(reason.text())) };
             self.fail(indexed, mismatch, None, |_| false);
         }
         self.steps_run = u32_of(index + applied.steps);
@@ -212,18 +201,11 @@ impl<'s> Assertions<'s> {
             Moment::Now => {
                 let observed = self.log.evaluate(&expectation.query, simulation);
                 if let Some(mismatch) = check(&observed, &expectation) {
-                    self.fail(step, mismatch, None, |event| {
-                        expectation.query.concerns(event)
-                    });
+                    self.fail(step, mismatch, None, |event| expectation.query.concerns(event));
                 }
             }
             Moment::Always(until) | Moment::Never(until) => {
-                self.state_watches.push(StateWatch {
-                    step,
-                    expectation,
-                    until,
-                    revision: None,
-                });
+                self.state_watches.push(StateWatch { step, expectation, until, revision: None });
                 self.check_state_watches(&[], simulation);
             }
         }
@@ -244,11 +226,7 @@ impl<'s> Assertions<'s> {
             (ExpectedResponse::Pending(None), None) => None,
             (ExpectedResponse::Pending(None), Some(_)) => instead_of(string("pending")),
             (&ExpectedResponse::Pending(Some(until)), _) => {
-                self.pending_watches.push(PendingWatch {
-                    step,
-                    request,
-                    until,
-                });
+                self.pending_watches.push(PendingWatch { step, request, until });
                 self.check_pending_watches(simulation);
                 None
             }
@@ -262,17 +240,14 @@ impl<'s> Assertions<'s> {
             (ExpectedResponse::Received { response, .. }, None) => instead_of(response.clone()),
             (ExpectedResponse::Received { response, at }, Some(received)) => {
                 let received = number(received);
-                let wrong_time = at
-                    .clone()
-                    .filter(|at| !differences(at, &received, false).is_empty());
+                let wrong_time =
+                    at.clone().filter(|at| !differences(at, &received, false).is_empty());
                 check_response(exchange, response, simulation)?
                     .or(wrong_time.map(|at| Mismatch::at("answeredAt", at, received)))
             }
         };
         if let Some(mismatch) = mismatch {
-            self.fail(step, mismatch, None, |event| {
-                concerns_request(event, request, exchange)
-            });
+            self.fail(step, mismatch, None, |event| concerns_request(event, request, exchange));
         }
         Ok(())
     }
@@ -298,9 +273,9 @@ impl<'s> Assertions<'s> {
                 .find_map(|(at, observed)| Some((*at, check(observed, &watch.expectation)?)));
             match violation {
                 // A failed watch is dropped, so it is reported once.
-                Some((at, mismatch)) => self.fail(watch.step, mismatch, Some(at), |event| {
-                    query.concerns(event)
-                }),
+                Some((at, mismatch)) => {
+                    self.fail(watch.step, mismatch, Some(at), |event| query.concerns(event))
+                }
                 None => self.state_watches.push(watch),
             }
         }
@@ -329,12 +304,7 @@ impl<'s> Assertions<'s> {
         moment: Option<Millis>,
         is_related: impl Fn(&Event) -> bool,
     ) {
-        let related = self
-            .log
-            .events
-            .iter()
-            .rev()
-            .filter(|event| is_related(event));
+        let related = self.log.events.iter().rev().filter(|event| is_related(event));
         let mut last_events: Vec<_> = related.take(EVENTS_SHOWN).map(Event::to_string).collect();
         last_events.reverse();
         self.failures.push(Failure {
@@ -361,9 +331,7 @@ fn sample(
         return vec![(now, query.on_clients(simulation.clients(), now))];
     }
     let states = states.iter().chain([simulation.system()]);
-    states
-        .map(|state| (state.cluster().now(), query.on_system(state)))
-        .collect()
+    states.map(|state| (state.cluster().now(), query.on_system(state))).collect()
 }
 
 fn check_response(
@@ -376,10 +344,7 @@ fn check_response(
         return Ok(None);
     };
     let differences = differences(&pattern, &actual, false);
-    Ok((!differences.is_empty()).then_some(Mismatch {
-        differences,
-        actual,
-    }))
+    Ok((!differences.is_empty()).then_some(Mismatch { differences, actual }))
 }
 
 /// The response if the sender has it, otherwise `"lost"` or `"pending"`.
@@ -417,10 +382,7 @@ impl Step {
         matches!(
             &self.action,
             Action::Expect(Expectation {
-                query: StateQuery::Count {
-                    what: CountQuery::Requests(_),
-                    ..
-                },
+                query: StateQuery::Count { what: CountQuery::Requests(_), .. },
                 ..
             })
         )

@@ -159,16 +159,13 @@ impl State {
 impl KafkaClusterState {
     fn of(cluster: &kafka::Cluster) -> Self {
         let live = Vec::from_iter(cluster.live());
-        let brokers = cluster.broker_ids().map(|id| KafkaBrokerView {
-            id: id.clone(),
-            up: live.contains(&id),
-        });
+        let brokers = cluster
+            .broker_ids()
+            .map(|id| KafkaBrokerView { id: id.clone(), up: live.contains(&id) });
         let groups = cluster.group_ids().into_iter().map(|id| KafkaGroupView {
             coordinator: cluster.coordinator(&id).map(ToString::to_string),
             partition: cluster.partition(&id),
-            loaded: cluster
-                .resident_group(&id)
-                .map(|group| LoadedGroup::of(&*group)),
+            loaded: cluster.resident_group(&id).map(|group| LoadedGroup::of(&*group)),
             id,
         });
         Self {
@@ -189,11 +186,7 @@ impl LoadedGroup {
             protocol_type: group.protocol_type().map(str::to_owned),
             protocol_name: group.protocol_name().map(str::to_owned),
             leader: group.leader().map(str::to_owned),
-            members: group
-                .members()
-                .iter()
-                .map(|member| member.id.clone())
-                .collect(),
+            members: group.members().iter().map(|member| member.id.clone()).collect(),
             offsets: by_partition(group.offsets()),
             pending_offsets: pending
                 .map(|(producer, all)| (producer.to_string(), by_partition(all)))
@@ -232,10 +225,7 @@ impl ConsumerGroupMember {
 
 fn by_partition(all: Vec<PartitionOffset>) -> Offsets {
     let entry = |at: PartitionOffset| {
-        (
-            format!("{}/{}", at.topic, at.partition),
-            at.offset.unwrap_or_default(),
-        )
+        (format!("{}/{}", at.topic, at.partition), at.offset.unwrap_or_default())
     };
     all.into_iter().map(entry).collect()
 }

@@ -123,25 +123,19 @@ impl FailureSummary {
 
 impl Bill {
     fn of((group, impact): (&Arc<str>, &Impact)) -> Self {
-        let partitions = impact
-            .partitions
-            .iter()
-            .map(|(partition, own)| PartitionBill {
-                partition: name(partition),
-                unread_ms: own.unread_ms,
-                contested_ms: own.contested_ms,
-                moved: own.moved,
-                returned: own.returned,
-            });
-        let refusals = impact
-            .refusals
-            .iter()
-            .map(|(refusal, times)| ErrorResponses {
-                broker: refusal.broker.clone(),
-                request: refusal.request,
-                error: refusal.error,
-                times: *times,
-            });
+        let partitions = impact.partitions.iter().map(|(partition, own)| PartitionBill {
+            partition: name(partition),
+            unread_ms: own.unread_ms,
+            contested_ms: own.contested_ms,
+            moved: own.moved,
+            returned: own.returned,
+        });
+        let refusals = impact.refusals.iter().map(|(refusal, times)| ErrorResponses {
+            broker: refusal.broker.clone(),
+            request: refusal.request,
+            error: refusal.error,
+            times: *times,
+        });
         Self {
             group: group.clone(),
             partitions: partitions.collect(),

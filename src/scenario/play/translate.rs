@@ -46,10 +46,7 @@ pub fn translate(scenario: &Scenario) -> Result<Translation, ScenarioError> {
         scenario,
         has_elections: has_elections(scenario),
         down: Vec::new(),
-        leaders: brokers_of_kaas
-            .take(usize_of(OFFSETS_PARTITIONS.get()))
-            .map(|id| &**id)
-            .collect(),
+        leaders: brokers_of_kaas.take(usize_of(OFFSETS_PARTITIONS.get())).map(|id| &**id).collect(),
         steps: Vec::new(),
     };
     let mut left_out = Vec::new();
@@ -61,23 +58,15 @@ pub fn translate(scenario: &Scenario) -> Result<Translation, ScenarioError> {
     let mut steps = translator.steps;
     if steps.is_empty() {
         let message = Message::new(keys::SCENARIO_TWIN_EMPTY);
-        return Err(ScenarioError {
-            problems: vec![problem(scenario, 0, message)],
-        });
+        return Err(ScenarioError { problems: vec![problem(scenario, 0, message)] });
     }
     // The sort is stable, so steps of one millisecond keep their order.
     steps.sort_by_key(|(one, _)| *one);
     let head = &scenario.head;
     let is_kafka = head.flavor == Flavor::Kafka;
     let [brokers, topics] = match is_kafka {
-        true => [
-            brokers(&head.kafka.brokers),
-            topics(head.kafka.topics.iter()),
-        ],
-        false => [
-            brokers(&head.setup.brokers),
-            topics(head.setup.topics.iter().flatten()),
-        ],
+        true => [brokers(&head.kafka.brokers), topics(head.kafka.topics.iter())],
+        false => [brokers(&head.setup.brokers), topics(head.setup.topics.iter().flatten())],
     };
     let mut fields = vec![
         ("scenario", number(1)),
@@ -96,10 +85,7 @@ pub fn translate(scenario: &Scenario) -> Result<Translation, ScenarioError> {
     fields.extend(head.seed.map(|seed| ("seed", number(seed))));
     fields.extend(head.is_recording.then(|| ("recording", truth(true))));
     fields.push(("steps", array(steps.into_iter().map(|(_, step)| step))));
-    Ok(Translation {
-        scenario: checked(&object(fields), ParseOptions::default())?,
-        left_out,
-    })
+    Ok(Translation { scenario: checked(&object(fields), ParseOptions::default())?, left_out })
 }
 
 /// Whether the head or a step switches automatic elections on.
@@ -126,9 +112,7 @@ pub fn equivalent_step(step: &Json, flavor: Flavor, is_other: bool) -> Option<Co
         (_, Some(Elections)) => return None,
         (_, Some(Restart | Isolate)) => without(step, &["config", "loadMs", "volume"]),
         (Flavor::Kaas, Some(Leader))
-            if let Some(ClusterStep::Leader {
-                from: Some(from), ..
-            }) = ClusterStep::read(step) =>
+            if let Some(ClusterStep::Leader { from: Some(from), .. }) = ClusterStep::read(step) =>
         {
             written(ClusterStep::Drain(from.0.as_str().into()))
         }
@@ -184,9 +168,7 @@ impl Translator<'_> {
                     self.hand_over(at, &on.broker.0);
                     return true;
                 }
-                Some(ClusterStep::Leader {
-                    from: Some(from), ..
-                }) => {
+                Some(ClusterStep::Leader { from: Some(from), .. }) => {
                     self.add(at, ClusterStep::Drain(from.0.as_str().into()));
                     return true;
                 }
@@ -229,10 +211,7 @@ impl Translator<'_> {
     /// Whether the broker restarts before its session expires.
     fn restarts_in_time(&self, killed: usize, broker: &str) -> bool {
         let later = self.scenario.steps.iter().skip(killed);
-        let by = later
-            .clone()
-            .next()
-            .map_or(0, |step| step.at + ELECTED_AFTER_MS);
+        let by = later.clone().next().map_or(0, |step| step.at + ELECTED_AFTER_MS);
         later.take_while(|step| step.at <= by).any(|step| {
             matches!(ClusterStep::read(&step.source), Some(ClusterStep::Restart { broker: id, .. }) if id.0 == broker)
         })

@@ -28,29 +28,12 @@ use crate::value::number_of;
 )]
 pub enum ClientStep {
     Start(Box<Start>),
-    Stop {
-        id: Name,
-        leave_group: Option<bool>,
-    },
-    Crash {
-        id: Name,
-    },
-    Pause {
-        id: Name,
-        what: Option<Paused>,
-    },
-    Resume {
-        id: Name,
-    },
-    Commit {
-        id: Name,
-        offsets: Option<Offsets>,
-    },
-    Subscribe {
-        id: Name,
-        topics: Option<TopicNames>,
-        regex: Option<NonEmpty>,
-    },
+    Stop { id: Name, leave_group: Option<bool> },
+    Crash { id: Name },
+    Pause { id: Name, what: Option<Paused> },
+    Resume { id: Name },
+    Commit { id: Name, offsets: Option<Offsets> },
+    Subscribe { id: Name, topics: Option<TopicNames>, regex: Option<NonEmpty> },
 }
 
 #[derive(Clone, Serialize, Deserialize)]
@@ -112,10 +95,7 @@ pub(super) fn parse(node: Node<'_>, envelope: &Envelope<'_>) -> Option<Action> {
     }
     let (Name(id), command) = match node.parse_in(envelope)? {
         ClientStep::Start(start) => start.into_command(),
-        ClientStep::Stop {
-            id,
-            leave_group: leaves,
-        } => (id, Command::Stop { leaves }),
+        ClientStep::Stop { id, leave_group: leaves } => (id, Command::Stop { leaves }),
         ClientStep::Crash { id } => (id, Command::Crash),
         ClientStep::Pause { id, what } => match what {
             Some(Paused::Poll) => (id, Command::Pause(Pause::Poll)),
@@ -147,30 +127,21 @@ impl ClientStep {
         match command {
             Command::Start(settings) => start(settings, None),
             Command::StartAll(settings, count) => start(settings, Some(ClientCount(*count))),
-            Command::Stop { leaves } => Self::Stop {
-                id,
-                leave_group: *leaves,
-            },
+            Command::Stop { leaves } => Self::Stop { id, leave_group: *leaves },
             Command::Crash => Self::Crash { id },
-            Command::Pause(pause) => Self::Pause {
-                id,
-                what: (*pause == Pause::Poll).then_some(Paused::Poll),
-            },
+            Command::Pause(pause) => {
+                Self::Pause { id, what: (*pause == Pause::Poll).then_some(Paused::Poll) }
+            }
             Command::Resume => Self::Resume { id },
-            Command::Commit(offsets) => Self::Commit {
-                id,
-                offsets: offsets.as_deref().map(by_name),
-            },
-            Command::Subscribe(topics) => Self::Subscribe {
-                id,
-                topics: Some(TopicNames(topics.clone())),
-                regex: None,
-            },
-            Command::SubscribeRegex(regex) => Self::Subscribe {
-                id,
-                topics: None,
-                regex: Some(NonEmpty(regex.clone())),
-            },
+            Command::Commit(offsets) => {
+                Self::Commit { id, offsets: offsets.as_deref().map(by_name) }
+            }
+            Command::Subscribe(topics) => {
+                Self::Subscribe { id, topics: Some(TopicNames(topics.clone())), regex: None }
+            }
+            Command::SubscribeRegex(regex) => {
+                Self::Subscribe { id, topics: None, regex: Some(NonEmpty(regex.clone())) }
+            }
         }
     }
 }
@@ -227,10 +198,7 @@ impl Start {
     /// The step with this variation of the time between polls.
     #[must_use]
     pub fn varying(self, percent: u32) -> Self {
-        Self {
-            poll_variation_percent: (percent > 0).then_some(Percent(percent)),
-            ..self
-        }
+        Self { poll_variation_percent: (percent > 0).then_some(Percent(percent)), ..self }
     }
 
     /// Fills in the defaults of the Java consumer.
@@ -249,10 +217,7 @@ impl Start {
             remote_assignor: self.remote_assignor.map(|name| name.0),
             regex: self.regex.map(|regex| regex.0),
             topics: self.topics.map(|topics| topics.0),
-            assignors: assignors
-                .iter()
-                .filter_map(|name| Assignor::from_setting(name))
-                .collect(),
+            assignors: assignors.iter().filter_map(|name| Assignor::from_setting(name)).collect(),
             instance: self.group_instance_id.and_then(|id| id.0),
             session_timeout_ms: self
                 .session_timeout_ms
@@ -279,9 +244,7 @@ impl Start {
                 .metadata_max_age_ms
                 .map_or(defaults.metadata_max_age_ms, |ms| ms.0),
             transactional_id: self.transactional_id.map(|id| id.0),
-            transaction_ms: self
-                .transaction_ms
-                .map_or(defaults.transaction_ms, |ms| ms.0),
+            transaction_ms: self.transaction_ms.map_or(defaults.transaction_ms, |ms| ms.0),
             transaction_timeout_ms: self
                 .transaction_timeout_ms
                 .map_or(defaults.transaction_timeout_ms, |ms| ms.0),

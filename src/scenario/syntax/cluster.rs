@@ -183,10 +183,7 @@ pub struct Delay {
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
 enum SessionStep {
-    Touch {
-        group: String,
-        broker: Option<String>,
-    },
+    Touch { group: String, broker: Option<String> },
 }
 
 /// Parses `touch`. Returns `None` for any other step.
@@ -213,12 +210,7 @@ pub(super) fn parse(node: Node<'_>, envelope: &Envelope<'_>, flavor: Flavor) -> 
             times: step.times.map(|times| times.0),
             between: between(step.id, step.broker, step.rpc),
         })),
-        ClusterStep::Fail {
-            rpc,
-            error,
-            broker,
-            times,
-        } => Some(Action::NetworkFault(Fault {
+        ClusterStep::Fail { rpc, error, broker, times } => Some(Action::NetworkFault(Fault {
             kind: NetworkFault::Refused(failure_name(&error.0).unwrap_or_default()),
             times: Some(times.map_or(1, |times| times.0)),
             between: between(None, broker, Some(rpc)),
@@ -291,50 +283,32 @@ impl From<&Fault> for ClusterStep {
 
 impl ClusterStep {
     pub const AUTO_CLOCK: Self = Self::Clock { mode: Clock::Auto };
-    pub const AUTO_ELECTIONS: Self = Self::Elections {
-        mode: Elections::Auto,
-    };
+    pub const AUTO_ELECTIONS: Self = Self::Elections { mode: Elections::Auto };
 
     /// Whether it makes the clock or the elections automatic.
     pub const fn is_automatic(&self) -> bool {
         matches!(
             self,
-            Self::Clock { mode: Clock::Auto }
-                | Self::Elections {
-                    mode: Elections::Auto
-                }
+            Self::Clock { mode: Clock::Auto } | Self::Elections { mode: Elections::Auto }
         )
     }
 
     /// A restart with the broker's own settings.
     pub fn restart(broker: &str) -> Self {
-        Self::Restart {
-            broker: broker.into(),
-            load_ms: None,
-            config: None,
-        }
+        Self::Restart { broker: broker.into(), load_ms: None, config: None }
     }
 
     /// Adds groups to their coordinators' memory.
     pub fn add_groups(groups: impl IntoIterator<Item = impl AsRef<str>>) -> Self {
-        Self::AddGroups {
-            groups: groups.into_iter().collect(),
-            inactive: None,
-        }
+        Self::AddGroups { groups: groups.into_iter().collect(), inactive: None }
     }
 
     pub fn create_topic(topic: &str, partitions: u32) -> Self {
-        Self::CreateTopic {
-            topic: topic.into(),
-            partitions: Some(PartitionCount(partitions)),
-        }
+        Self::CreateTopic { topic: topic.into(), partitions: Some(PartitionCount(partitions)) }
     }
 
     pub fn add_partitions(topic: &str, partitions: u32) -> Self {
-        Self::AddPartitions {
-            topic: topic.into(),
-            partitions: PartitionCount(partitions),
-        }
+        Self::AddPartitions { topic: topic.into(), partitions: PartitionCount(partitions) }
     }
 
     fn into_kafka(self) -> Option<kafka::Command> {
@@ -351,21 +325,12 @@ impl ClusterStep {
             Self::RemoveGroups { groups } => Command::RemoveGroups { groups: groups.0 },
             Self::Isolate { broker, .. } => Command::Isolate { broker: broker.0 },
             Self::Rejoin(OnBroker { broker }) => Command::Rejoin { broker: broker.0 },
-            Self::Restart {
-                broker,
-                load_ms,
-                config,
-            } => Command::Restart {
+            Self::Restart { broker, load_ms, config } => Command::Restart {
                 broker: broker.0,
                 load_ms: load_ms.map_or(0, |ms| ms.0),
                 config: config.into_iter().flat_map(|config| config.0).collect(),
             },
-            Self::Leader {
-                partition,
-                from,
-                broker,
-                load_ms,
-            } => Command::Leader {
+            Self::Leader { partition, from, broker, load_ms } => Command::Leader {
                 partitions: match partition.map(|selection| selection.0) {
                     Some(PartitionSelection::These(these)) => PartitionSelector::These(
                         these.into_vec().into_iter().map(saturate).collect(),
@@ -381,11 +346,9 @@ impl ClusterStep {
                 partitions: partitions.map_or(1, |count| count.0),
                 create: true,
             },
-            Self::AddPartitions { topic, partitions } => Command::SetTopic {
-                topic: topic.0,
-                partitions: partitions.0,
-                create: false,
-            },
+            Self::AddPartitions { topic, partitions } => {
+                Command::SetTopic { topic: topic.0, partitions: partitions.0, create: false }
+            }
             Self::DeleteTopic { topic } => Command::DeleteTopic { topic: topic.0 },
             _ => return None,
         })
@@ -412,40 +375,30 @@ impl ClusterStep {
                 },
                 None => Command::Restart { broker: broker.0 },
             },
-            Self::Isolate { broker, volume } => Command::Isolate {
-                broker: broker.0,
-                volume: volume.unwrap_or_default(),
-            },
+            Self::Isolate { broker, volume } => {
+                Command::Isolate { broker: broker.0, volume: volume.unwrap_or_default() }
+            }
             Self::CreateTopic { topic, partitions } => Command::CreateTopic {
                 topic: topic.0,
                 partitions: partitions.map_or(1, |count| count.0),
             },
-            Self::AddPartitions { topic, partitions } => Command::AddPartitions {
-                topic: topic.0,
-                partitions: partitions.0,
-            },
+            Self::AddPartitions { topic, partitions } => {
+                Command::AddPartitions { topic: topic.0, partitions: partitions.0 }
+            }
             Self::DeleteTopic { topic } => Command::DeleteTopic { topic: topic.0 },
-            Self::Quiet { broker, groups } => Command::Quiet {
-                broker: broker.0,
-                groups: groups.map(|groups| groups.0),
-            },
-            Self::Recompute { apply } => Command::Recompute {
-                apply: apply.map(|apply| apply.0),
-            },
-            Self::ElectFirst { apply } => Command::ElectFirst {
-                apply: apply.map(|apply| apply.0),
-            },
-            Self::Apply { broker } => Command::Apply {
-                broker: broker.map(|id| vec![id.0]),
-            },
+            Self::Quiet { broker, groups } => {
+                Command::Quiet { broker: broker.0, groups: groups.map(|groups| groups.0) }
+            }
+            Self::Recompute { apply } => Command::Recompute { apply: apply.map(|apply| apply.0) },
+            Self::ElectFirst { apply } => Command::ElectFirst { apply: apply.map(|apply| apply.0) },
+            Self::Apply { broker } => Command::Apply { broker: broker.map(|id| vec![id.0]) },
             Self::CrashController { to, apply } => Command::CrashController {
                 to: to.map(|id| id.0),
                 apply: apply.map(|apply| apply.0),
             },
-            Self::MoveController { to, apply } => Command::MoveController {
-                to: to.0,
-                apply: apply.map(|apply| apply.0),
-            },
+            Self::MoveController { to, apply } => {
+                Command::MoveController { to: to.0, apply: apply.map(|apply| apply.0) }
+            }
             Self::SetAssignment { apply, .. } => Command::SetAssignment {
                 text: source.get("assignment")?.to_text(),
                 apply: apply.map(|apply| apply.0),
@@ -455,29 +408,22 @@ impl ClusterStep {
                 text: text.or_else(|| source.get("json").map(Json::to_text))?,
             },
             Self::RemoveFile { path } => Command::RemoveFile { path: path.0 },
-            Self::WriteFails {
-                path,
-                broker,
-                times,
-            } => Command::WriteFails {
+            Self::WriteFails { path, broker, times } => Command::WriteFails {
                 path: path.0,
                 broker: broker.map(|id| id.0),
                 times: times.map(|times| times.0),
             },
-            Self::WriteWorks { path, broker } => Command::WriteWorks {
-                path: path.0,
-                broker: broker.map(|id| id.0),
-            },
+            Self::WriteWorks { path, broker } => {
+                Command::WriteWorks { path: path.0, broker: broker.map(|id| id.0) }
+            }
             Self::Reap => Command::Reap,
-            Self::AddGroups { groups, inactive } => Command::AddGroups {
-                groups: groups.0,
-                inactive: inactive.unwrap_or_default(),
-            },
+            Self::AddGroups { groups, inactive } => {
+                Command::AddGroups { groups: groups.0, inactive: inactive.unwrap_or_default() }
+            }
             Self::RemoveGroups { groups } => Command::RemoveGroups { groups: groups.0 },
-            Self::Pin { groups, broker } => Command::Pin {
-                groups: groups.0,
-                broker: broker.map(|id| id.0),
-            },
+            Self::Pin { groups, broker } => {
+                Command::Pin { groups: groups.0, broker: broker.map(|id| id.0) }
+            }
             Self::ReloadController => Command::ReloadController,
             Self::Read => Command::Read,
             Self::Sweep => Command::Sweep,

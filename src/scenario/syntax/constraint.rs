@@ -125,10 +125,7 @@ pub(super) fn set(node: Node<'_>, length: RangeInclusive<i128>, element: Check) 
         None => OneLine(json).to_string(),
     };
     let mut seen = BTreeSet::new();
-    if let Some(duplicate) = node
-        .elements()
-        .find(|element| !seen.insert(canonical(element.json)))
-    {
+    if let Some(duplicate) = node.elements().find(|element| !seen.insert(canonical(element.json))) {
         node.report(Message::new(keys::SCENARIO_TWICE).with("value", brief(duplicate.json)));
     }
 }
@@ -138,10 +135,7 @@ pub(super) fn map(node: Node<'_>, key: Check, value: Check) {
     has_type(node, &["object"]);
     for (member, node) in node.members() {
         value(node);
-        let name = Json {
-            at: member.at,
-            ..Json::string(&member.key)
-        };
+        let name = Json { at: member.at, ..Json::string(&member.key) };
         let mut node = node;
         node.json = &name;
         key(node);
@@ -173,16 +167,11 @@ pub(super) fn any_of(node: Node<'_>, alternatives: &[Check]) {
         failures.push(issues);
     }
     let path = node.path();
-    let inside = failures
-        .iter()
-        .rposition(|issues| issues.iter().any(|issue| issue.path != path));
+    let inside = failures.iter().rposition(|issues| issues.iter().any(|issue| issue.path != path));
     if let Some(index) = inside {
         return node.report_all(failures.swap_remove(index));
     }
-    let arguments = failures
-        .iter()
-        .flatten()
-        .flat_map(|issue| &issue.message.args);
+    let arguments = failures.iter().flatten().flat_map(|issue| &issue.message.args);
     let accepted = arguments.filter_map(|argument| match argument {
         ("expected" | "allowed" | "form", Arg::Text(text)) => Some(text.as_str()),
         _ => None,

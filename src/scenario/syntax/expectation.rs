@@ -17,37 +17,15 @@ use crate::value::object;
 #[derive(Deserialize)]
 #[serde(rename_all_fields = "camelCase")]
 enum StateStep {
-    Group {
-        expect_group: GroupId,
-        broker: Option<BrokerId>,
-    },
-    Owner {
-        expect_owner: GroupId,
-        via: Option<BrokerId>,
-        txn: Option<bool>,
-    },
-    Client {
-        expect_client: Name,
-    },
-    Readers {
-        expect_readers: GroupId,
-    },
-    Resident {
-        expect_resident: BrokerId,
-    },
-    List {
-        expect_list: BrokerId,
-    },
-    Entry {
-        expect_entry: GroupId,
-    },
-    Applied {
-        expect_applied: BrokerId,
-    },
-    File {
-        expect_file: FilePath,
-        exact: Option<bool>,
-    },
+    Group { expect_group: GroupId, broker: Option<BrokerId> },
+    Owner { expect_owner: GroupId, via: Option<BrokerId>, txn: Option<bool> },
+    Client { expect_client: Name },
+    Readers { expect_readers: GroupId },
+    Resident { expect_resident: BrokerId },
+    List { expect_list: BrokerId },
+    Entry { expect_entry: GroupId },
+    Applied { expect_applied: BrokerId },
+    File { expect_file: FilePath, exact: Option<bool> },
 }
 
 #[derive(Deserialize)]
@@ -108,23 +86,15 @@ pub(super) fn parse(node: Node<'_>, envelope: &Envelope<'_>) -> Option<Expectati
         "expectLog" => {
             let broker = node.parse_in::<LogStep>(envelope)?.expect_log.0;
             let lists = ["contains", "absent"].map(|key| Some((key, source(key)?)));
-            (
-                StateQuery::Log { broker },
-                object(lists.into_iter().flatten()),
-            )
+            (StateQuery::Log { broker }, object(lists.into_iter().flatten()))
         }
-        "expectTimeline" => (
-            timeline_query(node.parse_in(envelope)?),
-            source("changes").or_else(|| source("is"))?,
-        ),
+        "expectTimeline" => {
+            (timeline_query(node.parse_in(envelope)?), source("changes").or_else(|| source("is"))?)
+        }
         "expectCount" => (count_query(node.parse_in(envelope)?)?, source("is")?),
         _ => return parse_state(node, envelope),
     };
-    Some(Expectation {
-        query,
-        pattern,
-        moment: Moment::Now,
-    })
+    Some(Expectation { query, pattern, moment: Moment::Now })
 }
 
 fn parse_state(node: Node<'_>, envelope: &Envelope<'_>) -> Option<Expectation> {
@@ -135,52 +105,33 @@ fn parse_state(node: Node<'_>, envelope: &Envelope<'_>) -> Option<Expectation> {
     });
     let until = node.get("until").and_then(Node::parse::<Deadline>);
     let until = until.map_or(Until::End, Into::into);
-    let moments = [
-        ("is", Moment::Now),
-        ("always", Moment::Always(until)),
-        ("never", Moment::Never(until)),
-    ];
-    let (pattern, moment) = moments
-        .into_iter()
-        .find_map(|(key, moment)| Some((node.get(key)?, moment)))?;
+    let moments =
+        [("is", Moment::Now), ("always", Moment::Always(until)), ("never", Moment::Never(until))];
+    let (pattern, moment) =
+        moments.into_iter().find_map(|(key, moment)| Some((node.get(key)?, moment)))?;
     pattern::state(pattern, envelope.variant);
-    Some(Expectation {
-        query: state_query(step?),
-        pattern: pattern.json.clone(),
-        moment,
-    })
+    Some(Expectation { query: state_query(step?), pattern: pattern.json.clone(), moment })
 }
 
 fn state_query(step: StateStep) -> StateQuery {
     match step {
-        StateStep::Group {
-            expect_group,
-            broker,
-        } => StateQuery::Group {
-            group: expect_group.0,
-            broker: broker.map(|id| id.0),
-        },
-        StateStep::Owner {
-            expect_owner,
-            via,
-            txn,
-        } => StateQuery::Owner {
+        StateStep::Group { expect_group, broker } => {
+            StateQuery::Group { group: expect_group.0, broker: broker.map(|id| id.0) }
+        }
+        StateStep::Owner { expect_owner, via, txn } => StateQuery::Owner {
             id: expect_owner.0,
             via: via.map(|id| id.0),
             txn: txn.unwrap_or_default(),
         },
         StateStep::Client { expect_client: id } => StateQuery::Client { id: id.0 },
         StateStep::Readers { expect_readers: id } => StateQuery::Readers { group: id.0 },
-        StateStep::Resident {
-            expect_resident: id,
-        } => StateQuery::Resident { broker: id.0 },
+        StateStep::Resident { expect_resident: id } => StateQuery::Resident { broker: id.0 },
         StateStep::List { expect_list: id } => StateQuery::List { broker: id.0 },
         StateStep::Entry { expect_entry: id } => StateQuery::Entry { group: id.0 },
         StateStep::Applied { expect_applied: id } => StateQuery::Applied { broker: id.0 },
-        StateStep::File { expect_file, exact } => StateQuery::File {
-            path: expect_file.0,
-            exact: exact.unwrap_or_default(),
-        },
+        StateStep::File { expect_file, exact } => {
+            StateQuery::File { path: expect_file.0, exact: exact.unwrap_or_default() }
+        }
     }
 }
 
@@ -206,11 +157,7 @@ fn count_query(step: CountStep) -> Option<StateQuery> {
     let broker = filter.broker.map(|id| id.0);
     let group = filter.group.map(|id| id.0);
     let what = match filter.event {
-        Some(kind) => CountQuery::Events {
-            kind,
-            broker,
-            group,
-        },
+        Some(kind) => CountQuery::Events { kind, broker, group },
         None => CountQuery::Requests(RequestFilter {
             rpc: filter.request?.0,
             client: filter.client.map(|id| id.0),

@@ -67,11 +67,7 @@ pub(crate) struct HeadSyntax {
 pub(super) fn parse(node: Node<'_>) -> Option<HeadSyntax> {
     let head = node.parse::<HeadSyntax>();
     if let Some(steps) = node.get("steps") {
-        bounded(
-            steps,
-            &["array"],
-            1..=FileLimits::of(node.json).steps.into(),
-        );
+        bounded(steps, &["array"], 1..=FileLimits::of(node.json).steps.into());
     }
     node.sort_issues();
     for (flavor, foreign_fields) in [(Flavor::Kafka, KAAS_ONLY), (Flavor::Kaas, KAFKA_ONLY)] {
@@ -110,10 +106,7 @@ impl HeadSyntax {
             .and_then(|text| json::parse(text).ok())
             .filter(|file| file.get("brokers").and_then(Json::as_array).is_some());
         let rows = |key| {
-            assignment
-                .as_ref()
-                .and_then(|file| file.get(key)?.as_array())
-                .unwrap_or_default()
+            assignment.as_ref().and_then(|file| file.get(key)?.as_array()).unwrap_or_default()
         };
         let mut setup = Setup {
             brokers: match self.brokers {
@@ -235,12 +228,5 @@ fn default_topics(rows: &[Json]) -> BTreeMap<String, u32> {
 }
 
 const KAFKA_ONLY: &[&str] = &["offsetsLeaders", "offsetsReplicas"];
-const KAAS_ONLY: &[&str] = &[
-    "version",
-    "rules",
-    "clock",
-    "controller",
-    "start",
-    "volume",
-    "snapshot",
-];
+const KAAS_ONLY: &[&str] =
+    &["version", "rules", "clock", "controller", "start", "volume", "snapshot"];

@@ -89,10 +89,7 @@ pub(crate) fn kind_of(step: &Json) -> Option<&'static str> {
 }
 
 fn kinds(step: &Json) -> impl Iterator<Item = &'static str> {
-    KINDS
-        .iter()
-        .copied()
-        .filter(|kind| step.get(kind).is_some())
+    KINDS.iter().copied().filter(|kind| step.get(kind).is_some())
 }
 
 fn read<T>(
@@ -142,11 +139,7 @@ fn parse_step(node: Node<'_>, flavor: Flavor) -> Option<StepSyntax> {
     }
     node.sort_issues();
     check_alternative_fields(node, kind, envelope.variant);
-    Some(StepSyntax {
-        at: at.map(|at| at.0),
-        kind,
-        content: content?,
-    })
+    Some(StepSyntax { at: at.map(|at| at.0), kind, content: content? })
 }
 
 fn report_kinds(node: Node<'_>) {
@@ -193,10 +186,7 @@ fn check_alternative_fields(node: Node<'_>, kind: &str, variant: &str) {
         ("expectLog", _) => constraint::at_least_one(node, ["contains", "absent"]),
         ("expectTimeline", _) => constraint::at_least_one(node, ["is", "changes"]),
         ("expectCount", _) => {
-            if let Some(filter) = node
-                .get(kind)
-                .filter(|filter| value::is_object(filter.json))
-            {
+            if let Some(filter) = node.get(kind).filter(|filter| value::is_object(filter.json)) {
                 constraint::exactly_one(filter, ["request", "event"]);
             }
         }

@@ -28,14 +28,8 @@ pub(crate) const MATCHERS: &[(&str, Check)] = &[
 /// Checks the `is`, `always` or `never` of an expectation of this kind.
 pub(super) fn state(node: Node<'_>, kind: &str) {
     match kind {
-        "expectGroup" => any_of(
-            node,
-            &[|node| record(node, GROUP), null, placeholder, matcher],
-        ),
-        "expectEntry" => any_of(
-            node,
-            &[|node| record(node, ENTRY), null, placeholder, matcher],
-        ),
+        "expectGroup" => any_of(node, &[|node| record(node, GROUP), null, placeholder, matcher]),
+        "expectEntry" => any_of(node, &[|node| record(node, ENTRY), null, placeholder, matcher]),
         "expectOwner" => pattern(node, |node| record(node, OWNER)),
         "expectClient" => pattern(node, |node| record(node, CLIENT)),
         "expectReaders" => pattern(node, |node| record(node, READERS)),
@@ -85,9 +79,7 @@ fn ids(node: Node<'_>) {
 }
 
 fn offsets(node: Node<'_>) {
-    pattern(node, |node| {
-        map(node, |key| any_of(key, &[topic_partition]), integer)
-    });
+    pattern(node, |node| map(node, |key| any_of(key, &[topic_partition]), integer));
 }
 
 fn assignment(node: Node<'_>) {
@@ -109,42 +101,27 @@ fn timeline_point(node: Node<'_>) {
 }
 
 const GROUP: &[(&str, Check)] = &[
-    ("state", |node| {
-        pattern(node, |node| word(node, GROUP_STATES))
-    }),
+    ("state", |node| pattern(node, |node| word(node, GROUP_STATES))),
     ("generationId", integer),
     ("protocolType", text),
     ("protocolName", text),
     ("leader", text),
     ("members", ids),
     ("offsets", offsets),
-    ("pendingOffsets", |node| {
-        pattern(node, |node| map(node, decimal, offsets))
-    }),
-    ("type", |node| {
-        any_of(
-            node,
-            &[|node| word(node, &["consumer"]), null, placeholder, matcher],
-        )
-    }),
+    ("pendingOffsets", |node| pattern(node, |node| map(node, decimal, offsets))),
+    ("type", |node| any_of(node, &[|node| word(node, &["consumer"]), null, placeholder, matcher])),
     ("groupEpoch", integer),
     ("assignmentEpoch", integer),
-    ("consumers", |node| {
-        pattern(node, |node| array(node, consumer))
-    }),
+    ("consumers", |node| pattern(node, |node| array(node, consumer))),
 ];
 
 const CONSUMER: &[(&str, Check)] = &[
     ("memberId", text),
     ("instanceId", text),
     ("clientId", text),
-    ("type", |node| {
-        pattern(node, |node| word(node, &["classic", "consumer"]))
-    }),
+    ("type", |node| pattern(node, |node| word(node, &["classic", "consumer"]))),
     ("memberEpoch", integer),
-    ("state", |node| {
-        pattern(node, |node| word(node, RECONCILIATION_STATES))
-    }),
+    ("state", |node| pattern(node, |node| word(node, RECONCILIATION_STATES))),
     ("assignment", |node| pattern(node, assignment)),
     ("revoking", |node| pattern(node, assignment)),
     ("targetAssignment", |node| pattern(node, assignment)),
@@ -158,15 +135,11 @@ const OWNER: &[(&str, Check)] = &[
 ];
 
 const CLIENT: &[(&str, Check)] = &[
-    ("state", |node| {
-        pattern(node, |node| word(node, CLIENT_STATES))
-    }),
+    ("state", |node| pattern(node, |node| word(node, CLIENT_STATES))),
     ("assignment", |node| pattern(node, assignment)),
     ("rebalances", integer),
     ("lastError", text),
-    ("memberState", |node| {
-        pattern(node, |node| word(node, MemberState::VARIANTS))
-    }),
+    ("memberState", |node| pattern(node, |node| word(node, MemberState::VARIANTS))),
     ("memberId", text),
     ("generationId", integer),
     ("coordinator", text),
@@ -175,9 +148,7 @@ const CLIENT: &[(&str, Check)] = &[
 ];
 
 const READERS: &[(&str, Check)] = &[
-    ("partitions", |node| {
-        pattern(node, |node| map(node, topic_partition, ids))
-    }),
+    ("partitions", |node| pattern(node, |node| map(node, topic_partition, ids))),
     ("maxReaders", integer),
     ("unread", integer),
 ];
@@ -195,22 +166,11 @@ const GROUP_STATES: &[&str] = &[
     "Stable",
     "Dead",
 ];
-const CLIENT_STATES: &[&str] = &[
-    "rediscovering",
-    "rebalancing",
-    "stable",
-    "paused",
-    "fenced",
-    "dead",
-    "closing",
-];
+const CLIENT_STATES: &[&str] =
+    &["rediscovering", "rebalancing", "stable", "paused", "fenced", "dead", "closing"];
 
-const DECIMAL: Format = Format("decimal", "^-?[0-9]+$", |text| {
-    is_digits(text.strip_prefix('-').unwrap_or(text))
-});
-const REFERENCE: Format = Format(
-    "reference",
-    r"^\$[A-Za-z0-9_-]+(\.[A-Za-z0-9_]+|\[[0-9]+\])+$",
-    is_reference,
-);
+const DECIMAL: Format =
+    Format("decimal", "^-?[0-9]+$", |text| is_digits(text.strip_prefix('-').unwrap_or(text)));
+const REFERENCE: Format =
+    Format("reference", r"^\$[A-Za-z0-9_-]+(\.[A-Za-z0-9_]+|\[[0-9]+\])+$", is_reference);
 const NOT_A_MATCHER: Format = Format("topic", "^[^$]", |text| text.starts_with(|c| c != '$'));

@@ -102,15 +102,10 @@ impl RequestStep {
             Some(response) => Some(ExpectedResponse::Received { response, at: None }),
             None => self.pending.map(|_| ExpectedResponse::Pending(None)),
         };
-        let assignor = self
-            .assignor
-            .and_then(|name| Assignor::from_setting(&name.0));
+        let assignor = self.assignor.and_then(|name| Assignor::from_setting(&name.0));
         Request {
             rpc: api.name.clone(),
-            expected: name
-                .clone()
-                .zip(expected)
-                .map(|(name, expected)| Answer { name, expected }),
+            expected: name.clone().zip(expected).map(|(name, expected)| Answer { name, expected }),
             name,
             version,
             negotiates_version,
@@ -156,10 +151,9 @@ pub(super) fn parse_expect(node: Node<'_>, envelope: &Envelope<'_>) -> Option<Ac
     let step: ExpectStep = node.parse_in(envelope)?;
     let expected = match node.json.get("response").cloned() {
         response if step.lost.is_some() => ExpectedResponse::Lost(response),
-        Some(response) => ExpectedResponse::Received {
-            response,
-            at: node.json.get("answeredAt").cloned(),
-        },
+        Some(response) => {
+            ExpectedResponse::Received { response, at: node.json.get("answeredAt").cloned() }
+        }
         None => ExpectedResponse::Pending(step.until.map(Into::into)),
     };
     let name = step.expect.0;

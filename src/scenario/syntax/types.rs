@@ -260,15 +260,9 @@ fn setting_checks(flavor: Flavor) -> Vec<(&'static str, Check)> {
             ("groupConsumerHeartbeatIntervalMs", positive),
             ("groupConsumerMaxSize", positive),
             ("groupConsumerAssignmentIntervalMs", unsigned),
-            ("groupConsumerRegexRefreshIntervalMs", |node| {
-                integer(node, 10_000..=SAFE_MAX)
-            }),
-            ("groupConsumerMigrationPolicy", |node| {
-                word(node, MigrationPolicy::VARIANTS)
-            }),
-            ("groupConsumerAssignors", |node| {
-                word(node, &ASSIGNOR_LISTS.map(|(name, _)| name))
-            }),
+            ("groupConsumerRegexRefreshIntervalMs", |node| integer(node, 10_000..=SAFE_MAX)),
+            ("groupConsumerMigrationPolicy", |node| word(node, MigrationPolicy::VARIANTS)),
+            ("groupConsumerAssignors", |node| word(node, &ASSIGNOR_LISTS.map(|(name, _)| name))),
             ("offsetsRetentionMinutes", positive),
             ("offsetsRetentionCheckIntervalMs", positive),
             ("offsetMetadataMaxBytes", unsigned),
@@ -333,41 +327,32 @@ const SAFE_MAX: i128 = value::SAFE_INTEGER.cast_signed();
 
 const NAME: Format = Format("name", "^[A-Za-z0-9_-]+$", is_name);
 
-const PARTITION_OR_STAR: Format = Format("partition", r"^(\*|[0-9]+)$", |text| {
-    text == "*" || is_digits(text)
-});
+const PARTITION_OR_STAR: Format =
+    Format("partition", r"^(\*|[0-9]+)$", |text| text == "*" || is_digits(text));
 
 const KEBAB_CASE: Format = Format("kebab", "^[a-z0-9]+(-[a-z0-9]+)*$", |text| {
-    text.split('-')
-        .all(|word| consists_of(word, |c| c.is_ascii_lowercase() || c.is_ascii_digit()))
+    text.split('-').all(|word| consists_of(word, |c| c.is_ascii_lowercase() || c.is_ascii_digit()))
 });
 
 const BROKER_ID: Format = Format("broker", "^[A-Za-z][A-Za-z0-9._-]*?[0-9]+$", |text| {
     text.starts_with(|c: char| c.is_ascii_alphabetic())
         && text.ends_with(|c: char| c.is_ascii_digit())
-        && consists_of(text, |c| {
-            c.is_ascii_alphanumeric() || matches!(c, '.' | '_' | '-')
-        })
+        && consists_of(text, |c| c.is_ascii_alphanumeric() || matches!(c, '.' | '_' | '-'))
 });
 
 const TOPIC_PARTITION: Format = Format("topic-partition", "^.+/[0-9]+$", |text| {
     text.rsplit_once('/').is_some_and(|(topic, partition)| {
         is_digits(partition)
-            && consists_of(topic, |c| {
-                !matches!(c, '\n' | '\r' | '\u{2028}' | '\u{2029}')
-            })
+            && consists_of(topic, |c| !matches!(c, '\n' | '\r' | '\u{2028}' | '\u{2029}'))
     })
 });
 
-const TIMESTAMP: Format = Format(
-    "timestamp",
-    r"^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?Z$",
-    |text| {
+const TIMESTAMP: Format =
+    Format("timestamp", r"^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?Z$", |text| {
         text.strip_suffix('Z').is_some_and(|text| {
             let (seconds, fraction) = text.split_once('.').unwrap_or((text, "0"));
             seconds.replace(|c: char| c.is_ascii_digit(), "0") == "0000-00-00T00:00:00"
                 && is_digits(fraction)
                 && fraction.len() <= 9
         })
-    },
-);
+    });

@@ -34,9 +34,7 @@ fn step(node: Node<'_>) {
             ("compare", |node| list(node, COMPARED_MAX, comparison)),
             ("choose", check::<bool>),
             ("answers", |node| list(node, ANSWERS_MAX, answer)),
-            ("code", |node| {
-                list(node, 20, |line| string(line, 0..=1_000))
-            }),
+            ("code", |node| list(node, 20, |line| string(line, 0..=1_000))),
             ("made", made),
         ],
     );
@@ -73,9 +71,7 @@ fn comparison(node: Node<'_>) {
             ("label", text),
             ("flavor", check::<Flavor>),
             ("rules", check::<RuleVariants>),
-            ("protocol", |node| {
-                word(node, &["eager", "cooperative", "consumer"])
-            }),
+            ("protocol", |node| word(node, &["eager", "cooperative", "consumer"])),
             ("static", check::<bool>),
             ("consumers", check::<Object>),
             ("scenario", check::<Object>),
@@ -111,8 +107,7 @@ fn list(node: Node<'_>, most: usize, element: Check) {
 }
 
 fn require(node: Node<'_>, fields: &[&str]) {
-    let missing = fields
-        .iter()
-        .filter(|field| is_object(node.json) && node.json.get(field).is_none());
+    let missing =
+        fields.iter().filter(|field| is_object(node.json) && node.json.get(field).is_none());
     missing.for_each(|field| node.mismatch(Mismatch::MissingField(field)));
 }

@@ -51,10 +51,9 @@ impl WrittenStep {
                 let json = tagged("cluster", &step);
                 match step {
                     ClusterStep::Lose(_) | ClusterStep::Delay(_) => reordered(json, FAULT_ORDER),
-                    ClusterStep::Leader {
-                        broker: BrokerOrNull(None),
-                        ..
-                    } => with(json, "broker", NULL),
+                    ClusterStep::Leader { broker: BrokerOrNull(None), .. } => {
+                        with(json, "broker", NULL)
+                    }
                     _ => json,
                 }
             }
@@ -134,16 +133,9 @@ impl From<RequestStep> for WrittenStep {
 
 /// Ignores unknown fields, and gives a missing or mistyped one the deserializer's placeholder.
 fn read<T: DeserializeOwned>(step: &Json, kind: &str) -> Option<T> {
-    const UNCHECKED: Dialect = Dialect {
-        report: |_, _| {},
-        constrain: |_, _| {},
-        ..DIALECT
-    };
-    let envelope = Envelope {
-        variant: text_of(step, kind)?,
-        before: &[kind, "at", "note"],
-        after: &[],
-    };
+    const UNCHECKED: Dialect = Dialect { report: |_, _| {}, constrain: |_, _| {}, ..DIALECT };
+    let envelope =
+        Envelope { variant: text_of(step, kind)?, before: &[kind, "at", "note"], after: &[] };
     UNCHECKED.read(step, |node| node.parse_in(&envelope)).ok()
 }
 
@@ -219,13 +211,7 @@ mod tests {
 
     #[test]
     fn reading_needs_a_known_command_but_no_valid_fields() {
-        let read = |text| {
-            Some(
-                WrittenStep::read(&parse(text).unwrap())?
-                    .into_json()
-                    .to_text(),
-            )
-        };
+        let read = |text| Some(WrittenStep::read(&parse(text).unwrap())?.into_json().to_text());
         assert_eq!(
             read(r#"{"at":1,"cluster":"kill","broker":"no id","x":1}"#).as_deref(),
             Some(r#"{"cluster":"kill","broker":"no id"}"#)

@@ -11,9 +11,7 @@ type Problem = (&'static str, String, String);
 fn problems(file: &Value) -> Vec<Problem> {
     let error = scenario::parse(&file.to_string()).err();
     let problems = error.into_iter().flat_map(|error| error.problems);
-    problems
-        .map(|problem| (problem.message.key.id, problem.path, problem.message.text()))
-        .collect()
+    problems.map(|problem| (problem.message.key.id, problem.path, problem.message.text())).collect()
 }
 
 fn file_with(flavor: &str, key: &str, value: Value) -> Value {
@@ -38,10 +36,7 @@ impl Comparison<'_> {
         let fields = self.definition["properties"].as_object().unwrap();
         let names: Vec<_> = fields.keys().map(String::as_str).collect();
         let unknown = self.problems_of("unknown", json!(1));
-        assert!(
-            unknown[0].2.contains(&format!(" {}.", names.join(", "))),
-            "{unknown:?}"
-        );
+        assert!(unknown[0].2.contains(&format!(" {}.", names.join(", "))), "{unknown:?}");
         for (name, field) in fields {
             let field = match field["$ref"].as_str() {
                 Some(pointer) => self.schema.pointer(&pointer[1..]).unwrap(),
@@ -62,9 +57,7 @@ impl Comparison<'_> {
 
     fn compare_field(&self, name: &str, field: &Value) {
         let rejects = |value: Value, code: &str| {
-            self.problems_of(name, value)
-                .iter()
-                .any(|problem| problem.0 == code)
+            self.problems_of(name, value).iter().any(|problem| problem.0 == code)
         };
         for (keyword, outward, code) in [
             ("minimum", -1, "scenario-range"),
@@ -84,13 +77,9 @@ impl Comparison<'_> {
                 assert!(rejects(sized(limit + outward), code), "{name}: {keyword}");
             }
         }
-        let words = field["enum"].as_array().map(|words| {
-            words
-                .iter()
-                .map(Value::to_string)
-                .collect::<Vec<_>>()
-                .join(", ")
-        });
+        let words = field["enum"]
+            .as_array()
+            .map(|words| words.iter().map(Value::to_string).collect::<Vec<_>>().join(", "));
         if let Some(accepted) = words {
             let found = self.problems_of(name, json!("!"));
             assert!(found[0].2.contains(&format!(" {accepted}.")), "{found:?}");
@@ -100,10 +89,7 @@ impl Comparison<'_> {
             let mut found = scenario::parse(&file).err().unwrap().problems;
             found.retain(|problem| problem.path == format!("{}.{name}", self.path));
             let message = &found[0].message;
-            assert!(
-                message.args.contains(&("form", pattern.into())),
-                "{found:?}"
-            );
+            assert!(message.args.contains(&("form", pattern.into())), "{found:?}");
             assert!(!message.text().contains(pattern), "{found:?}");
         }
     }
@@ -121,28 +107,15 @@ fn the_schema_has_the_fields_and_limits_of_the_parser() {
     let schema: &Value = &serde_json::from_str(&text).unwrap();
     let compare = |pointer: &str, path: &str, embed: &dyn Fn(Value) -> Value| {
         let definition = schema.pointer(pointer).unwrap();
-        Comparison {
-            schema,
-            definition,
-            path,
-            embed,
-        }
-        .run();
+        Comparison { schema, definition, path, embed }.run();
     };
     compare("", "$", &|mut head| {
         head["recording"] = true.into();
         head
     });
-    Comparison {
-        schema,
-        definition: schema,
-        path: "$",
-        embed: &|head| head,
-    }
-    .compare_field("steps", &schema["allOf"][0]["else"]["properties"]["steps"]);
-    compare("/properties/rules", "$.rules", &|rules| {
-        file_with("kaas", "rules", rules)
-    });
+    Comparison { schema, definition: schema, path: "$", embed: &|head| head }
+        .compare_field("steps", &schema["allOf"][0]["else"]["properties"]["steps"]);
+    compare("/properties/rules", "$.rules", &|rules| file_with("kaas", "rules", rules));
     for flavor in ["kafka", "kaas"] {
         compare(&format!("/$defs/{flavor}Config"), "$.config", &|config| {
             file_with(flavor, "config", config)
@@ -153,18 +126,12 @@ fn the_schema_has_the_fields_and_limits_of_the_parser() {
         compare(&pointer, "$.steps[0].is", &|mut pattern| {
             // An object with one field would be read as a matcher.
             pattern["other"] = json!(1);
-            file_with(
-                "kaas",
-                "steps",
-                json!([{format!("expect{kind}"): "a", "is": pattern}]),
-            )
+            file_with("kaas", "steps", json!([{format!("expect{kind}"): "a", "is": pattern}]))
         });
     }
     for step in schema["$defs"]["step"]["oneOf"].as_array().unwrap() {
         let pointer = &step["$ref"].as_str().unwrap()[1..];
-        let fields = schema.pointer(pointer).unwrap()["properties"]
-            .as_object()
-            .unwrap();
+        let fields = schema.pointer(pointer).unwrap()["properties"].as_object().unwrap();
         let (kind, tag) = fields.iter().next().unwrap();
         compare(pointer, "$.steps[0]", &|mut step| {
             if step.get(kind).is_none() {
@@ -184,10 +151,7 @@ fn the_schema_has_the_fields_and_limits_of_the_parser() {
 fn every_problem_of_a_step_is_reported() {
     let step = json!({"client": "start", "topics": ["", 1], "x": 1, "pollMs": null});
     let found = problems(&file_with("kafka", "steps", json!([step])));
-    let found: Vec<_> = found
-        .iter()
-        .map(|(code, path, _)| (*code, path.as_str()))
-        .collect();
+    let found: Vec<_> = found.iter().map(|(code, path, _)| (*code, path.as_str())).collect();
     assert_eq!(
         found,
         [
@@ -215,10 +179,7 @@ fn the_examples_of_the_manual_pass() {
 
 #[test]
 fn single_requests_parse_as_in_a_file() {
-    for file in files("vectors/kaas")
-        .into_iter()
-        .chain(files("scenarios/kafka"))
-    {
+    for file in files("vectors/kaas").into_iter().chain(files("scenarios/kafka")) {
         let scenario = parse(&file);
         let mut parser = StepParser::new(&scenario.head);
         for step in &scenario.steps {
@@ -245,18 +206,12 @@ fn the_step_parser_knows_only_what_it_was_told() {
     let verdicts = |parser: &StepParser| {
         steps.each_ref().map(|step| match parser.parse(step) {
             Ok(_) => "ok".to_owned(),
-            Err(error) => format!(
-                "{} {}",
-                error.problems[0].path, error.problems[0].message.key.id
-            ),
+            Err(error) => {
+                format!("{} {}", error.problems[0].path, error.problems[0].message.key.id)
+            }
         })
     };
-    let before = [
-        "ok",
-        "$.member scenario-member",
-        "$.broker scenario-broker-unknown",
-        "ok",
-    ];
+    let before = ["ok", "$.member scenario-member", "$.broker scenario-broker-unknown", "ok"];
     assert_eq!(verdicts(&parser), before);
     let Ok(Action::Request(join)) = parser.parse(&steps[0]) else {
         panic!("not a request");
@@ -264,26 +219,18 @@ fn the_step_parser_knows_only_what_it_was_told() {
     parser.remember(&join);
     parser.add_brokers(["b1"]);
     parser.set_topics([("u", 1)]);
-    let after = [
-        "$.as scenario-name-twice",
-        "ok",
-        "ok",
-        "$.topic scenario-topic-exists",
-    ];
+    let after = ["$.as scenario-name-twice", "ok", "ok", "$.topic scenario-topic-exists"];
     assert_eq!(verdicts(&parser), after);
 }
 
 #[test]
 fn failover_stands_for_the_fields_that_are_not_given() {
     let head = |file: &Value| scenario::parse(&file.to_string()).unwrap().head;
-    for (flavor, key, value) in [
-        ("kaas", "clock", json!("auto")),
-        ("kafka", "brokers", json!(["b0", "b1", "b2"])),
-    ] {
-        let (mut short, mut long) = (
-            file_with(flavor, "failover", json!("auto")),
-            file_with(flavor, key, value),
-        );
+    for (flavor, key, value) in
+        [("kaas", "clock", json!("auto")), ("kafka", "brokers", json!(["b0", "b1", "b2"]))]
+    {
+        let (mut short, mut long) =
+            (file_with(flavor, "failover", json!("auto")), file_with(flavor, key, value));
         long["elections"] = json!("auto");
         assert_eq!(head(&short), head(&long));
         (short["elections"], long["elections"]) = (json!("manual"), json!("manual"));
@@ -295,10 +242,7 @@ fn failover_stands_for_the_fields_that_are_not_given() {
 fn a_rolling_restart_keeps_its_note() {
     let steps = json!([{"cluster": "rollingRestart", "note": "the upgrade"}]);
     let parsed = scenario::parse(&file_with("kaas", "steps", steps).to_string()).unwrap();
-    assert_eq!(
-        parsed.steps[0].source.get("note").unwrap().as_str(),
-        Some("the upgrade")
-    );
+    assert_eq!(parsed.steps[0].source.get("note").unwrap().as_str(), Some("the upgrade"));
     assert_eq!(scenario::run(&parsed, None).failures.len(), 0);
 }
 
@@ -327,12 +271,7 @@ fn a_rolling_restart_covers_the_running_brokers_and_keeps_the_places_of_later_st
         });
         assert_eq!(
             Vec::from_iter(told),
-            [
-                "1000 shutdown b10",
-                "1500 restart b10",
-                "11500 shutdown b2",
-                "12000 restart b2"
-            ]
+            ["1000 shutdown b10", "1500 restart b10", "11500 shutdown b2", "12000 restart b2"]
         );
         let failure = scenario::run(&parsed, None).failures.remove(0);
         assert_eq!((failure.step, failure.at), (2, 12_000));

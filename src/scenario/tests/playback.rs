@@ -29,9 +29,7 @@ fn a_playback_has_the_events_of_a_run() {
 /// A heartbeat that finds everything in order.
 fn is_quiet(line: &str) -> bool {
     let words: Vec<&str> = line.split(' ').collect();
-    words
-        .windows(3)
-        .any(|words| words[0].ends_with("Heartbeat") && words[2] == "NONE")
+    words.windows(3).any(|words| words[0].ends_with("Heartbeat") && words[2] == "NONE")
 }
 
 fn time(line: &str) -> u64 {
@@ -54,10 +52,7 @@ fn seeking_equals_running_up_to_that_time() {
                 ..playback.snapshot(frames)
             };
             assert_eq!(shown(&playback, frames), shown(&up_to, up_to.len()));
-            assert_eq!(
-                playback.events()[..playback.events_before(frames)],
-                *up_to.events()
-            );
+            assert_eq!(playback.events()[..playback.events_before(frames)], *up_to.events());
         }
     }
 }
@@ -69,14 +64,8 @@ fn a_branch_equals_a_fresh_run() {
     let last = playback.scenario().steps.len() - 1;
     let versions = [
         told(Some(last), None),
-        told(
-            None,
-            Some(r#"{"at": 45000, "client": "crash", "id": "orders-a"}"#),
-        ),
-        told(
-            Some(0),
-            Some(r#"{"at": 60000, "cluster": "drain", "broker": "kaas-2"}"#),
-        ),
+        told(None, Some(r#"{"at": 45000, "client": "crash", "id": "orders-a"}"#)),
+        told(Some(0), Some(r#"{"at": 60000, "cluster": "drain", "broker": "kaas-2"}"#)),
         playback.scenario().clone(),
     ];
     for version in versions {
@@ -85,10 +74,7 @@ fn a_branch_equals_a_fresh_run() {
         let anew = Playback::new(version, MINUTES).unwrap();
         assert_eq!(branch.events(), anew.events());
         assert_eq!(branch.frames(), anew.frames());
-        assert_eq!(
-            branch.snapshot(branch.len() / 2),
-            anew.snapshot(anew.len() / 2)
-        );
+        assert_eq!(branch.snapshot(branch.len() / 2), anew.snapshot(anew.len() / 2));
         assert_eq!(branch.impact(u32::MAX), anew.impact(u32::MAX));
     }
 }
@@ -107,19 +93,12 @@ fn the_first_difference_of_two_runs_is_found() {
     let name = |event: Option<&Event>| event.map(|event| (event.at, event.what.name()));
     assert_eq!(name(parting.one), Some((60_000, "BrokerStopped")));
     assert_eq!(name(parting.other), Some((60_000, "BrokerDrains")));
-    assert_eq!(
-        playback.frames()[parting.frames as usize].step,
-        Some(last as u32)
-    );
+    assert_eq!(playback.frames()[parting.frames as usize].step, Some(last as u32));
 }
 
 #[test]
 fn the_same_story_plays_in_the_other_system() {
-    let kaas = edited(
-        &crash("kaas"),
-        None,
-        Some(r#"{"at": 90000, "cluster": "recompute"}"#),
-    );
+    let kaas = edited(&crash("kaas"), None, Some(r#"{"at": 90000, "cluster": "recompute"}"#));
     let kafka = scenario::translate(&kaas).unwrap();
     assert_eq!(kafka.left_out, [5]);
     let back = scenario::translate(&kafka.scenario).unwrap();
@@ -128,9 +107,7 @@ fn the_same_story_plays_in_the_other_system() {
         let steps = scenario.steps.iter().map(|step| step.source.to_text());
         steps.collect::<Vec<_>>()
     };
-    let taken_over = (1..50)
-        .step_by(3)
-        .map(|partition: u32| partition.to_string());
+    let taken_over = (1..50).step_by(3).map(|partition: u32| partition.to_string());
     let taken_over = taken_over.collect::<Vec<_>>().join(",");
     assert_eq!(
         steps(&kafka.scenario)[4..],
@@ -145,18 +122,10 @@ fn the_same_story_plays_in_the_other_system() {
     let generations = [&kaas, &kafka.scenario].map(|scenario| {
         let playback = Playback::new(scenario.clone(), MINUTES).unwrap();
         let groups = playback.snapshot(playback.len()).groups.into_iter();
-        groups
-            .map(|group| (group.coordinator.unwrap(), group.generation_id))
-            .collect::<Vec<_>>()
+        groups.map(|group| (group.coordinator.unwrap(), group.generation_id)).collect::<Vec<_>>()
     });
     let told = generations.map(|groups| format!("{groups:?}"));
-    assert_eq!(
-        told,
-        [
-            r#"[("kaas-2", 1), ("kaas-2", 1)]"#,
-            r#"[("kaas-2", 1), ("kaas-0", 1)]"#,
-        ]
-    );
+    assert_eq!(told, [r#"[("kaas-2", 1), ("kaas-2", 1)]"#, r#"[("kaas-2", 1), ("kaas-0", 1)]"#,]);
 }
 
 #[test]
@@ -164,18 +133,13 @@ fn clients_hear_other_things_in_the_other_system() {
     let kaas = crash("kaas");
     let kafka = scenario::translate(&kaas).unwrap().scenario;
     let [kaas, kafka] = [kaas, kafka].map(|scenario| Playback::new(scenario, MINUTES).unwrap());
-    let told = scenario::response_counts(&kaas, &kafka)
-        .into_iter()
-        .map(|heard| {
-            let [one, other] = heard.times;
-            let verdict = heard.differs.map_or("same", |verdict| verdict.as_str());
-            let rules: Vec<_> = heard.rules.iter().map(|rule| rule.as_str()).collect();
-            let (request, error) = (heard.request, heard.error);
-            format!(
-                "{request} {error}: {one} {other} {verdict} {}",
-                rules.join(" ")
-            )
-        });
+    let told = scenario::response_counts(&kaas, &kafka).into_iter().map(|heard| {
+        let [one, other] = heard.times;
+        let verdict = heard.differs.map_or("same", |verdict| verdict.as_str());
+        let rules: Vec<_> = heard.rules.iter().map(|rule| rule.as_str()).collect();
+        let (request, error) = (heard.request, heard.error);
+        format!("{request} {error}: {one} {other} {verdict} {}", rules.join(" "))
+    });
     assert_eq!(
         told.collect::<Vec<_>>(),
         [
@@ -198,18 +162,9 @@ fn a_step_that_is_impossible_is_told_and_the_story_goes_on() {
         {"request":"Heartbeat","body":{"groupId":"g","memberId":"$j.memberId"}},
         {"at":10,"cluster":"kill","broker":"kaas-0"}]}"#;
     let playback = Playback::new(scenario::parse(text).unwrap(), 10).unwrap();
-    let told: Vec<_> = playback
-        .rejected_steps()
-        .iter()
-        .map(|(step, why)| (*step, why.text()))
-        .collect();
-    assert_eq!(
-        told,
-        [(
-            1,
-            "$j.memberId has no value: that request was not answered".to_owned()
-        )]
-    );
+    let told: Vec<_> =
+        playback.rejected_steps().iter().map(|(step, why)| (*step, why.text())).collect();
+    assert_eq!(told, [(1, "$j.memberId has no value: that request was not answered".to_owned())]);
     assert_eq!(playback.frames().last().unwrap().step, Some(2));
 }
 
@@ -243,11 +198,7 @@ fn crash(flavor: &str) -> Scenario {
         let group = &id[..6];
         format!(r#"{{"at":0,"client":"start","id":"{id}","group":"{group}"}},"#)
     });
-    let clock = if flavor == "kaas" {
-        r#""clock":"auto","#
-    } else {
-        ""
-    };
+    let clock = if flavor == "kaas" { r#""clock":"auto","# } else { "" };
     let text = format!(
         r#"{{"scenario":1,"name":"s","title":"s","flavor":"{flavor}",{clock}
         "brokers":["kaas-0","kaas-1","kaas-2"],"steps":[{}

@@ -4,10 +4,7 @@ use orrery_model::sim::{Retention, Uninterrupted, complete};
 use orrery_scenario::{RunOptions, RunReport, Scenario, parse, run_to_end, run_with};
 use serde_json::{Value, json};
 
-const BRIEF: RunOptions<'_> = RunOptions {
-    drops_traffic: true,
-    on_time: None,
-};
+const BRIEF: RunOptions<'_> = RunOptions { drops_traffic: true, on_time: None };
 
 /// Two consumers, one of which crashes. They commit every second.
 fn scenario(flavor: &str, last: Value) -> Scenario {
@@ -26,27 +23,14 @@ fn a_long_run_keeps_only_recent_traffic_and_reports_the_same() {
             flavor,
             json!({"at": 30_000_000, "expectGroup": "g", "is": {"state": "Stable"}}),
         );
-        let (whole, (brief, last)) = (
-            run_to_end(&scenario, None).0,
-            run_with(&scenario, None, BRIEF),
-        );
+        let (whole, (brief, last)) =
+            (run_to_end(&scenario, None).0, run_with(&scenario, None, BRIEF));
         assert!(brief.events.len() < 33_000 && whole.events.len() > 66_000);
         assert_eq!(last.unwrap().network().requests().count(), 0);
-        assert_eq!(
-            brief.events.len() + brief.omitted_events as usize,
-            whole.events.len()
-        );
-        assert_eq!(
-            (&brief.failures, &brief.bills),
-            (&whole.failures, &whole.bills)
-        );
+        assert_eq!(brief.events.len() + brief.omitted_events as usize, whole.events.len());
+        assert_eq!((&brief.failures, &brief.bills), (&whole.failures, &whole.bills));
         let changes = |report: RunReport| {
-            Vec::from_iter(
-                report
-                    .events
-                    .into_iter()
-                    .filter(|event| !event.what.is_traffic()),
-            )
+            Vec::from_iter(report.events.into_iter().filter(|event| !event.what.is_traffic()))
         };
         assert_eq!(changes(brief), changes(whole));
     }
@@ -67,19 +51,13 @@ fn a_late_failure_lists_the_old_traffic_of_its_subject() {
 fn requests_are_kept_for_an_expectation_that_counts_them() {
     let count =
         json!({"at": 30_000, "expectCount": {"request": "Heartbeat"}, "is": {"$atLeast": 5}});
-    assert_eq!(
-        run_with(&scenario("kafka", count), None, BRIEF).0.failures,
-        []
-    );
+    assert_eq!(run_with(&scenario("kafka", count), None, BRIEF).0.failures, []);
 }
 
 #[test]
 fn what_a_simulation_keeps_does_not_change_what_happens() {
     for flavor in ["kaas", "kafka"] {
-        let scenario = scenario(
-            flavor,
-            json!({"at": 600_000, "client": "stop", "id": "c-0"}),
-        );
+        let scenario = scenario(flavor, json!({"at": 600_000, "client": "stop", "id": "c-0"}));
         let [(mut all, whole), (changes, brief)] =
             [Retention::Everything, Retention::Changes].map(|retention| {
                 let [_, mut last] =

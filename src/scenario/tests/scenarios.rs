@@ -25,9 +25,7 @@ fn format_cases_keep_their_verdicts() {
 /// How many of the first steps are expectations.
 fn expectations(scenario: &Scenario, steps: usize) -> usize {
     let steps = scenario.steps.iter().take(steps);
-    steps
-        .filter(|step| matches!(step.action, Action::Expect(_)))
-        .count()
+    steps.filter(|step| matches!(step.action, Action::Expect(_))).count()
 }
 
 #[test]
@@ -39,21 +37,13 @@ fn a_written_scenario_reads_back_as_the_same() {
     {
         let scenario = parse(&file);
         let text = scenario.to_text();
-        let options = ParseOptions {
-            file_stem: Some(stem(&file)),
-            ..ParseOptions::default()
-        };
+        let options = ParseOptions { file_stem: Some(stem(&file)), ..ParseOptions::default() };
         let again = scenario::parse_with(&text, options)
             .unwrap_or_else(|error| panic!("{}: {error}", file.display()));
         assert!(again == scenario, "{}", file.display());
         assert_eq!(again.to_text(), text, "{}", file.display());
         let lines = text.lines().filter(|line| line.starts_with("  {")).count();
-        assert_eq!(
-            lines,
-            scenario.steps.len(),
-            "one step a line: {}",
-            file.display()
-        );
+        assert_eq!(lines, scenario.steps.len(), "one step a line: {}", file.display());
     }
 }
 
@@ -78,10 +68,7 @@ fn failed_runs_report_step_and_differences() {
 fn recording_fills_placeholders() {
     let file = read(&tests().join("scenarios/matchers-on-real-state.json"));
     let recorded = scenario::record(&file, false, ParseOptions::default()).unwrap();
-    assert_eq!(
-        scenario::parse(&recorded).unwrap().steps,
-        scenario::parse(&file).unwrap().steps
-    );
+    assert_eq!(scenario::parse(&recorded).unwrap().steps, scenario::parse(&file).unwrap().steps);
     let holes = [
         (
             r#""is": {"$exactly": {"broker": "kaas-1", "epoch": 1}}"#,
@@ -111,10 +98,7 @@ fn recording_fills_placeholders() {
     ];
     for (written, hole, filled) in holes {
         let with_hole = file.replacen(written, hole, 1);
-        assert!(
-            scenario::parse(&with_hole).is_err(),
-            "a plain run refuses {hole}"
-        );
+        assert!(scenario::parse(&with_hole).is_err(), "a plain run refuses {hole}");
         let recorded = scenario::record(&with_hole, false, ParseOptions::default()).unwrap();
         assert_eq!(
             recorded.matches(filled).count(),
@@ -129,13 +113,9 @@ fn recording_fills_placeholders() {
         assert!(recorded.contains(filled), "{recorded}");
     }
     let refused = |written: &str, hole: &str| {
-        scenario::record(
-            &file.replacen(written, hole, 1),
-            false,
-            ParseOptions::default(),
-        )
-        .unwrap_err()
-        .to_string()
+        scenario::record(&file.replacen(written, hole, 1), false, ParseOptions::default())
+            .unwrap_err()
+            .to_string()
     };
     assert_eq!(
         refused(r#"{"$not": {"$contains": "orders"}}"#, r#"{"$not": "?"}"#),
@@ -188,15 +168,8 @@ fn everything_recorded_holds() {
         let scenario = scenario::parse(&recorded).unwrap();
         let report = scenario::run(&scenario, None);
         assert_eq!(report.to_text(stem(&file)), "");
-        assert!(
-            expectations(&scenario, scenario.steps.len()) > 0,
-            "{}",
-            file.display()
-        );
-        assert_eq!(
-            scenario::record(&recorded, true, ParseOptions::default()).unwrap(),
-            recorded
-        );
+        assert!(expectations(&scenario, scenario.steps.len()) > 0, "{}", file.display());
+        assert_eq!(scenario::record(&recorded, true, ParseOptions::default()).unwrap(), recorded);
     }
 }
 
@@ -218,11 +191,7 @@ fn a_touch_reads_back_whatever_the_group_is_called() {
     ];
     let mut steps = Vec::new();
     for group in groups {
-        let id = if group.starts_with('$') {
-            format!("${group}")
-        } else {
-            group.to_owned()
-        };
+        let id = if group.starts_with('$') { format!("${group}") } else { group.to_owned() };
         steps.extend([
             json!({"request": "JoinGroup", "body": {"groupId": id, "memberId": "touch-1"}}),
             json!({"request": "LeaveGroup", "body": {"groupId": id, "members": [{"memberId": "touch-1"}]}}),
@@ -231,26 +200,17 @@ fn a_touch_reads_back_whatever_the_group_is_called() {
     let file = json!({"scenario": 1, "name": "n", "title": "t", "flavor": "kaas", "steps": steps});
     let scenario = scenario::parse(&file.to_string()).unwrap();
     let again = scenario::parse(&scenario.to_text()).unwrap();
-    let read: Vec<_> = (0..steps.len())
-        .step_by(2)
-        .map(|index| again.touch_at(index).unwrap().group)
-        .collect();
+    let read: Vec<_> =
+        (0..steps.len()).step_by(2).map(|index| again.touch_at(index).unwrap().group).collect();
     assert_eq!(read, groups);
-    assert_eq!(
-        (1..steps.len())
-            .step_by(2)
-            .find_map(|index| again.touch_at(index)),
-        None
-    );
+    assert_eq!((1..steps.len()).step_by(2).find_map(|index| again.touch_at(index)), None);
 }
 
 /// A head made of a setup starts the same cluster.
 #[test]
 fn setups_read_back() {
-    for file in SETS
-        .iter()
-        .flat_map(|set| files(&format!("vectors/{set}")))
-        .chain(files("scenarios"))
+    for file in
+        SETS.iter().flat_map(|set| files(&format!("vectors/{set}"))).chain(files("scenarios"))
     {
         let mut head = parse(&file).head;
         if head.flavor == Flavor::Kafka {
@@ -261,19 +221,12 @@ fn setups_read_back() {
             ("b.json".to_owned(), r#"{"a": 1.50}"#.to_owned()),
             ("c.json".to_owned(), r#"[1.50,"\u00e9"]"#.to_owned()),
             ("d.json".to_owned(), "{".to_owned()),
-            (
-                "e.json".to_owned(),
-                r#"{"offsets":{"t/0":9007199254740993}}"#.to_owned(),
-            ),
+            ("e.json".to_owned(), r#"{"offsets":{"t/0":9007199254740993}}"#.to_owned()),
         ]);
         let steps = [Step::wait_until(0).unwrap()];
         let again = Scenario::compose(&head, &steps).unwrap();
         assert_eq!(again.head, head, "{}", file.display());
-        assert!(
-            again
-                .to_text()
-                .contains(r#""e.json": {"offsets": {"t/0": 9007199254740993}}"#)
-        );
+        assert!(again.to_text().contains(r#""e.json": {"offsets": {"t/0": 9007199254740993}}"#));
     }
 }
 
@@ -295,94 +248,38 @@ fn commands_read_back() {
         Command::Drain { broker: broker() },
         Command::Disconnect { broker: broker() },
         Command::Reconnect { broker: broker() },
-        Command::Isolate {
-            broker: broker(),
-            volume: true,
-        },
-        Command::Isolate {
-            broker: broker(),
-            volume: false,
-        },
+        Command::Isolate { broker: broker(), volume: true },
+        Command::Isolate { broker: broker(), volume: false },
         Command::Rejoin { broker: broker() },
-        Command::Add {
-            broker: text("kaas-3"),
-        },
-        Command::Remove {
-            broker: text("kaas-3"),
-        },
-        Command::Quiet {
-            broker: broker(),
-            groups: None,
-        },
-        Command::Quiet {
-            broker: broker(),
-            groups: Some(vec![text("$b"), text("")]),
-        },
+        Command::Add { broker: text("kaas-3") },
+        Command::Remove { broker: text("kaas-3") },
+        Command::Quiet { broker: broker(), groups: None },
+        Command::Quiet { broker: broker(), groups: Some(vec![text("$b"), text("")]) },
         Command::Report { broker: broker() },
         Command::Recompute { apply: None },
-        Command::Recompute {
-            apply: Some(Apply::Word(ApplyWord::None)),
-        },
+        Command::Recompute { apply: Some(Apply::Word(ApplyWord::None)) },
         Command::Recompute { apply: brokers() },
         Command::Apply { broker: None },
-        Command::Apply {
-            broker: Some(vec![broker()]),
-        },
-        Command::CrashController {
-            to: None,
-            apply: None,
-        },
-        Command::CrashController {
-            to: some("kaas-2"),
-            apply: brokers(),
-        },
-        Command::MoveController {
-            to: broker(),
-            apply: Some(Apply::Word(ApplyWord::All)),
-        },
-        Command::SetAssignment {
-            text: text(assignment),
-            apply: brokers(),
-        },
-        Command::PutFile {
-            path: text("a/b.json"),
-            text: text("{torn"),
-        },
-        Command::RemoveFile {
-            path: text("a/b.json"),
-        },
-        Command::WriteFails {
-            path: text("a/*"),
-            broker: some("kaas-1"),
-            times: Some(3),
-        },
-        Command::WriteFails {
-            path: text("a/*"),
-            broker: None,
-            times: None,
-        },
-        Command::WriteWorks {
-            path: text("a/*"),
-            broker: None,
-        },
+        Command::Apply { broker: Some(vec![broker()]) },
+        Command::CrashController { to: None, apply: None },
+        Command::CrashController { to: some("kaas-2"), apply: brokers() },
+        Command::MoveController { to: broker(), apply: Some(Apply::Word(ApplyWord::All)) },
+        Command::SetAssignment { text: text(assignment), apply: brokers() },
+        Command::PutFile { path: text("a/b.json"), text: text("{torn") },
+        Command::RemoveFile { path: text("a/b.json") },
+        Command::WriteFails { path: text("a/*"), broker: some("kaas-1"), times: Some(3) },
+        Command::WriteFails { path: text("a/*"), broker: None, times: None },
+        Command::WriteWorks { path: text("a/*"), broker: None },
         Command::HotSwap { broker: broker() },
         Command::ElectFirst { apply: None },
         Command::ElectFirst { apply: brokers() },
-        Command::CreateTopic {
-            topic: text("u"),
-            partitions: 3,
-        },
-        Command::AddPartitions {
-            topic: text("u"),
-            partitions: 5,
-        },
+        Command::CreateTopic { topic: text("u"), partitions: 3 },
+        Command::AddPartitions { topic: text("u"), partitions: 5 },
         Command::DeleteTopic { topic: text("u") },
     ];
     for command in commands {
         let mut step = json!(command);
-        step.as_object_mut()
-            .unwrap()
-            .retain(|_, field| !field.is_null());
+        step.as_object_mut().unwrap().retain(|_, field| !field.is_null());
         let mut file = "";
         match &command {
             Command::Reconfigure { config, .. } => {
@@ -410,12 +307,7 @@ fn every_rule_variant_has_a_scenario_that_tells_it_from_the_real_rule() {
             let told = files("scenarios").iter().any(|file| {
                 let mut scenario = parse(file);
                 let has = scenario.head.setup.rules.get(rule.id) == Some(variant);
-                scenario
-                    .head
-                    .setup
-                    .rules
-                    .set(rule.id, rule.variants[0])
-                    .unwrap();
+                scenario.head.setup.rules.set(rule.id, rule.variants[0]).unwrap();
                 has && scenario::run(&scenario, None).outcome() == Outcome::Failed
             });
             let breaks = files("scenarios").iter().any(|file| {
@@ -433,10 +325,5 @@ fn every_rule_variant_has_a_scenario_that_tells_it_from_the_real_rule() {
 }
 
 /// Sets of golden vectors made by running kaas' own code.
-const SETS: &[&str] = &[
-    "kaas",
-    "kaas-recorded",
-    "kaas-edges",
-    "kaas-sharp-edges",
-    "kaas-rule-variants",
-];
+const SETS: &[&str] =
+    &["kaas", "kaas-recorded", "kaas-edges", "kaas-sharp-edges", "kaas-rule-variants"];

@@ -37,14 +37,8 @@ pub(super) fn heartbeat_response(response: &ConsumerGroupHeartbeatResponse) -> J
         error_field(response.error_code),
         ("memberId", string_or_null(response.member_id.as_deref())),
         ("memberEpoch", number(response.member_epoch)),
-        (
-            "heartbeatIntervalMs",
-            number(response.heartbeat_interval_ms),
-        ),
-        (
-            "assignment",
-            response.assignment.as_ref().map_or(NULL, assignment),
-        ),
+        ("heartbeatIntervalMs", number(response.heartbeat_interval_ms)),
+        ("assignment", response.assignment.as_ref().map_or(NULL, assignment)),
     ])
 }
 
@@ -72,14 +66,8 @@ fn member(member: &DescribedConsumer) -> Json {
         ("rackId", string_or_null(member.rack_id.as_deref())),
         ("memberEpoch", number(member.member_epoch)),
         ("clientId", string(&*member.client_id)),
-        (
-            "subscribedTopicNames",
-            array(names.map(|name| string(&**name))),
-        ),
-        (
-            "subscribedTopicRegex",
-            string(&*member.subscribed_topic_regex),
-        ),
+        ("subscribedTopicNames", array(names.map(|name| string(&**name)))),
+        ("subscribedTopicRegex", string(&*member.subscribed_topic_regex)),
         ("assignment", assignment(&member.assignment)),
         ("targetAssignment", assignment(&member.target_assignment)),
         ("memberType", number(member_type)),

@@ -30,14 +30,12 @@ pub fn request(rpc: &str, version: u64, body: &Json) -> Option<Request> {
                 .map(|given| (given.text("memberId"), given.bytes("assignment")))
                 .collect(),
         }),
-        "Heartbeat" => Request::Heartbeat(Heartbeat {
-            group_id,
-            who: from.identity("generationId", 0),
-        }),
-        "LeaveGroup" => Request::LeaveGroup(LeaveGroup {
-            group_id,
-            members: from.leaving_members(version),
-        }),
+        "Heartbeat" => {
+            Request::Heartbeat(Heartbeat { group_id, who: from.identity("generationId", 0) })
+        }
+        "LeaveGroup" => {
+            Request::LeaveGroup(LeaveGroup { group_id, members: from.leaving_members(version) })
+        }
         "ConsumerGroupHeartbeat" => {
             Request::ConsumerGroupHeartbeat(consumer_group::heartbeat_request(&from))
         }
@@ -138,9 +136,7 @@ impl<'b> Body<'b> {
     }
 
     pub(super) fn texts(&self, key: &str) -> Vec<Arc<str>> {
-        self.list(key)
-            .filter_map(|item| text(item.0).map(Arc::from))
-            .collect()
+        self.list(key).filter_map(|item| text(item.0).map(Arc::from)).collect()
     }
 
     fn join(&self, version: u64) -> JoinGroup {
@@ -169,9 +165,7 @@ impl<'b> Body<'b> {
             return vec![(self.text("memberId"), None)];
         }
         let members = self.list("members");
-        members
-            .map(|left| (left.text("memberId"), left.nullable("groupInstanceId")))
-            .collect()
+        members.map(|left| (left.text("memberId"), left.nullable("groupInstanceId"))).collect()
     }
 
     fn identity(&self, generation: &str, default: i32) -> Identity {

@@ -51,10 +51,7 @@ pub fn response(response: &Response, version: u64, decoded: bool) -> Json {
         Response::FindCoordinator(keys) => find_response(keys, version),
         Response::WriteTxnMarkers(markers) => {
             let markers = markers.iter().map(|(producer, topics)| {
-                object([
-                    ("producerId", number(producer)),
-                    ("topics", topics_json(topics)),
-                ])
+                object([("producerId", number(producer)), ("topics", topics_json(topics))])
             });
             object([("markers", array(markers))])
         }
@@ -72,10 +69,7 @@ pub fn response(response: &Response, version: u64, decoded: bool) -> Json {
                         ("partitionErrorCode", error),
                     ])
                 });
-                object([
-                    ("name", string(&*topic.name)),
-                    ("resultsByPartition", array(partitions)),
-                ])
+                object([("name", string(&*topic.name)), ("resultsByPartition", array(partitions))])
             });
             object([("resultsByTopic", array(topics))])
         }
@@ -100,10 +94,7 @@ fn join_response(joined: &JoinGroupResponse, version: u64) -> Json {
     let members = joined.members.iter().map(|member| {
         object([
             ("memberId", string(&*member.member_id)),
-            (
-                "groupInstanceId",
-                string_or_null(member.group_instance_id.as_deref()),
-            ),
+            ("groupInstanceId", string_or_null(member.group_instance_id.as_deref())),
             ("metadata", bytes(&member.metadata)),
         ])
     });
@@ -115,10 +106,7 @@ fn join_response(joined: &JoinGroupResponse, version: u64) -> Json {
     object([
         error_field(joined.error_code),
         ("generationId", number(joined.generation_id)),
-        (
-            "protocolType",
-            string_or_null(joined.protocol_type.as_deref()),
-        ),
+        ("protocolType", string_or_null(joined.protocol_type.as_deref())),
         ("protocolName", string_or_null(protocol_name)),
         ("leader", string(&*joined.leader)),
         ("skipAssignment", truth(joined.skip_assignment)),
@@ -130,31 +118,19 @@ fn join_response(joined: &JoinGroupResponse, version: u64) -> Json {
 fn sync_response(synced: &SyncGroupResponse) -> Json {
     object([
         error_field(synced.error_code),
-        (
-            "protocolType",
-            string_or_null(synced.protocol_type.as_deref()),
-        ),
-        (
-            "protocolName",
-            string_or_null(synced.protocol_name.as_deref()),
-        ),
+        ("protocolType", string_or_null(synced.protocol_type.as_deref())),
+        ("protocolName", string_or_null(synced.protocol_name.as_deref())),
         ("assignment", bytes(&synced.assignment)),
     ])
 }
 
 fn leave_response(left: &LeaveGroupResponse, version: u64) -> Json {
     // Before v3, the single member's error is the top-level error.
-    let own = left
-        .members
-        .first()
-        .filter(|_| version < 3 && left.error_code == ErrorCode::None);
+    let own = left.members.first().filter(|_| version < 3 && left.error_code == ErrorCode::None);
     let members = left.members.iter().map(|member| {
         object([
             ("memberId", string(&*member.member_id)),
-            (
-                "groupInstanceId",
-                string_or_null(member.group_instance_id.as_deref()),
-            ),
+            ("groupInstanceId", string_or_null(member.group_instance_id.as_deref())),
             error_field(member.error_code),
         ])
     });
@@ -171,18 +147,12 @@ fn fetch_response(groups: &[GroupOffsets], version: u64) -> Json {
                 object([
                     ("partitionIndex", number(offset.partition_index)),
                     ("committedOffset", number(offset.committed_offset)),
-                    (
-                        "committedLeaderEpoch",
-                        number(offset.committed_leader_epoch),
-                    ),
+                    ("committedLeaderEpoch", number(offset.committed_leader_epoch)),
                     ("metadata", string_or_null(offset.metadata.as_deref())),
                     error_field(offset.error_code),
                 ])
             });
-            object([
-                ("name", string(&*topic.name)),
-                ("partitions", array(partitions)),
-            ])
+            object([("name", string(&*topic.name)), ("partitions", array(partitions))])
         });
         object([
             ("groupId", string(&*group.group_id)),
@@ -198,10 +168,7 @@ fn describe_response(groups: &[DescribedGroup]) -> Json {
         let members = group.members.iter().map(|member| {
             object([
                 ("memberId", string(&*member.member_id)),
-                (
-                    "groupInstanceId",
-                    string_or_null(member.group_instance_id.as_deref()),
-                ),
+                ("groupInstanceId", string_or_null(member.group_instance_id.as_deref())),
                 ("clientId", string(&*member.client_id)),
                 ("memberMetadata", bytes(&member.member_metadata)),
                 ("memberAssignment", bytes(&member.member_assignment)),
@@ -247,10 +214,7 @@ fn topics_json(topics: &[Topic<PartitionError>]) -> Json {
                 error_field(partition.error_code),
             ])
         });
-        object([
-            ("name", string(&*topic.name)),
-            ("partitions", array(partitions)),
-        ])
+        object([("name", string(&*topic.name)), ("partitions", array(partitions))])
     }))
 }
 
@@ -287,10 +251,7 @@ fn decode(json: &mut Json) {
 
 fn subscription(read: &Subscription) -> Json {
     object([
-        (
-            "topics",
-            array(read.topics.iter().map(|topic| string(&**topic))),
-        ),
+        ("topics", array(read.topics.iter().map(|topic| string(&**topic)))),
         ("ownedPartitions", partitions(&read.owned_partitions)),
         ("userData", read.user_data.as_deref().map_or(NULL, bytes)),
         ("generationId", number(read.generation_id)),

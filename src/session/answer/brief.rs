@@ -74,14 +74,9 @@ impl RunSummary {
 
     /// The worst costs that have ended. `followed` is as for [`Self::brief`].
     fn main_costs(&self, stated: Option<Harm>, followed: Option<(&str, &Self)>) -> Vec<MainCost> {
-        let (all, followed) = (
-            self.trace(),
-            followed.map(|(group, own)| (group, own.trace())),
-        );
+        let (all, followed) = (self.trace(), followed.map(|(group, own)| (group, own.trace())));
         let cost = |(metric, key, tone): (Metric, Key, Tone)| {
-            let measured = metric
-                .of(&all)
-                .filter(|own| own.value > 0 && own.has_ended())?;
+            let measured = metric.of(&all).filter(|own| own.value > 0 && own.has_ended())?;
             let own = followed.as_ref().and_then(|(group, trace)| {
                 let own = metric.of(trace).filter(|own| own.value != measured.value)?;
                 Some(
@@ -90,10 +85,7 @@ impl RunSummary {
                         .with("group", shown(group)),
                 )
             });
-            let text = self
-                .harms
-                .describe_pauses(key)
-                .filter(|_| metric == Metric::LongestPause);
+            let text = self.harms.describe_pauses(key).filter(|_| metric == Metric::LongestPause);
             Some(MainCost {
                 amount: measured.amount().text,
                 text: text.unwrap_or_else(|| key.into()),
@@ -111,15 +103,10 @@ impl RunSummary {
 /// Two rows of a comparison's table in which the systems differ. If each system has a cost in which
 /// it is the worse one, both are among them.
 pub(super) fn main_differences(costs: &Costs) -> Costs {
-    let mut differing = costs
-        .rows
-        .iter()
-        .filter(|row| row.values.first() != row.values.last());
+    let mut differing = costs.rows.iter().filter(|row| row.values.first() != row.values.last());
     let order = |values: &[Amount]| Some(values.first()?.number?.cmp(&values.last()?.number?));
     let first = differing.next();
-    let opposite = first
-        .and_then(|row| order(&row.values))
-        .map(Ordering::reverse);
+    let opposite = first.and_then(|row| order(&row.values)).map(Ordering::reverse);
     let mut counterparts = differing.clone().filter(|row| row.metric != Metric::Moves);
     let second = counterparts
         .find(|row| opposite.is_some() && order(&row.values) == opposite)
@@ -164,9 +151,7 @@ impl RunSummary {
     }
 
     pub(super) fn exposed_names(&self) -> Option<Message> {
-        self.offsets_risk()
-            .filter(|_| self.exposed.len() <= NAMES_MAX)
-            .map(Limit::message)
+        self.offsets_risk().filter(|_| self.exposed.len() <= NAMES_MAX).map(Limit::message)
     }
 
     pub(super) fn brief_offsets_risk(&self) -> Option<(Message, Option<Message>)> {

@@ -23,9 +23,7 @@ impl Session {
     /// The name and the explanation of the phase at the position.
     #[must_use]
     pub fn phase_caption(&self) -> Option<(Message, Option<Message>)> {
-        let phase = self
-            .phase_index()
-            .and_then(|index| self.phases().get(index));
+        let phase = self.phase_index().and_then(|index| self.phases().get(index));
         let flavor = self.primary().flavor();
         match phase.and_then(|phase| Some((self.phase_title(phase)?, self.phase_text(phase)))) {
             None => Some((self.outcome(flavor)?.action_title(flavor), None)),
@@ -92,10 +90,8 @@ impl Session {
         let run_summary = run_summaries.first()?;
         let mut answer = run_summary.answer(None);
         if group.is_some() {
-            answer.conclusion = title(
-                run_summary.subject.clone(),
-                [run_summary.worst_harms(1), None],
-            );
+            answer.conclusion =
+                title(run_summary.subject.clone(), [run_summary.worst_harms(1), None]);
         }
         Some(answer)
     }
@@ -189,10 +185,7 @@ impl Session {
     #[must_use]
     pub fn severity(&self, is_total: bool, group: Option<&str>) -> Option<([u64; 7], usize)> {
         let run_summary = self.slide_summary(is_total, group)?;
-        Some((
-            Harm::ALL.map(|harm| run_summary.harms.amount(harm)),
-            run_summary.moves,
-        ))
+        Some((Harm::ALL.map(|harm| run_summary.harms.amount(harm)), run_summary.moves))
     }
 
     /// What all actions so far have cost one group, or all, in the first system: each metric and value, with [`Tone::Ok`] if it is nothing.
@@ -268,17 +261,13 @@ impl RunSummary {
         if let Some(group) = group {
             let (run, harms, start) = (&self.run, &mut self.harms.trace, self.start);
             let placement = run.placement().until(run.position(), session.now());
-            self.outage_ms = placement
-                .longest_outage_of(group, start)
-                .min(self.outage_ms);
+            self.outage_ms = placement.longest_outage_of(group, start).min(self.outage_ms);
             harms.disruption = run.disruption(start, |id| id == group);
             self.early_commits.retain(|id| **id == *group);
             self.exposed.retain(|id, _| **id == *group);
             harms.can_skip_more = !self.exposed.is_empty();
             harms.lost.retain(|id| **id == *group);
-            harms
-                .stopped
-                .retain(|(id, _)| run.consumers(group).iter().any(|own| own.id == *id));
+            harms.stopped.retain(|(id, _)| run.consumers(group).iter().any(|own| own.id == *id));
             if run.scene().unavailable().all(|own| *own.id != *group) {
                 harms.unavailable.0 = 0;
             }
@@ -291,14 +280,9 @@ impl RunSummary {
         let harms = &self.harms;
         // A pause that has not ended has no duration.
         let is_open = |harm| harm == Harm::Paused && harms.amount(Harm::StillPaused) > 0;
-        let worst = Harm::ALL
-            .into_iter()
-            .filter(|harm| harms.amount(*harm) > 0 && !is_open(*harm));
+        let worst = Harm::ALL.into_iter().filter(|harm| harms.amount(*harm) > 0 && !is_open(*harm));
         let worst = worst.take(count).filter_map(|harm| harms.clause(harm));
-        let none = harms
-            .disruption
-            .as_ref()
-            .map(|_| keys::OUTCOME_NOT_PAUSED.into());
+        let none = harms.disruption.as_ref().map(|_| keys::OUTCOME_NOT_PAUSED.into());
         worst.reduce(clauses).or(none)
     }
 }

@@ -37,23 +37,13 @@ impl Session {
         let has_costs = is_comparable && (kaas.has_costs() || kafka.has_costs());
         let table = Table::from_iter(both.map(|own| {
             let flavor = own.run.flavor();
-            Column::of(
-                value::name(flavor.name()),
-                Side::System(flavor),
-                own.trace(),
-            )
+            Column::of(value::name(flavor.name()), Side::System(flavor), own.trace())
         }));
-        let restless = both
-            .into_iter()
-            .find(|own| !rest::has_committed(own.run.before()));
+        let restless = both.into_iter().find(|own| !rest::has_committed(own.run.before()));
         let difference =
             WorstDifference::of(&table, both, restless.is_none()).filter(|_| is_comparable);
         let (harm, effect, explanation) = match &difference {
-            Some(difference) => (
-                difference.harm,
-                Some(difference.clause()),
-                difference.reason(),
-            ),
+            Some(difference) => (difference.harm, Some(difference.clause()), difference.reason()),
             None if has_costs => {
                 let harm = kaas.harms.worst();
                 let explanation = harm.and_then(|harm| kaas.why(harm));
@@ -62,20 +52,12 @@ impl Session {
             None => (None, None, None),
         };
         let had_no_broker = is_comparable && (kaas.had_no_broker || kafka.had_no_broker);
-        let explanation = had_no_broker
-            .then_some(Explanation::NoBroker)
-            .or(explanation);
+        let explanation = had_no_broker.then_some(Explanation::NoBroker).or(explanation);
         let summaries = both.map(|run_summary| summary(run_summary, explanation.as_ref()));
-        let explained = difference
-            .as_ref()
-            .map_or(kaas, |difference| difference.worse);
+        let explained = difference.as_ref().map_or(kaas, |difference| difference.worse);
         let (tone, effect, reason) = match obstacle {
             Some((effect, reason)) => (Tone::Warning, Some(effect), Some(reason)),
-            None => (
-                Harm::tone(harm),
-                effect,
-                explanation.map(|why| explained.say(why)),
-            ),
+            None => (Harm::tone(harm), effect, explanation.map(|why| explained.say(why))),
         };
         let effects = [had_no_broker.then(|| keys::OUTCOME_ALL_DOWN.into()), effect];
         let mut answer = Answer::new(tone, title(kaas.subject.clone(), effects.clone()));
@@ -99,11 +81,8 @@ impl Session {
 
         let mut limits = Vec::from_iter(kaas.unstorable_offsets());
         if has_costs {
-            answer.costs = costs(
-                &table,
-                both,
-                difference.as_ref().and_then(WorstDifference::stated_metric),
-            );
+            answer.costs =
+                costs(&table, both, difference.as_ref().and_then(WorstDifference::stated_metric));
             answer.costs.scope = Some(kaas.coverage());
             let [one, other] = both.map(|run_summary| run_summary.harms.amount(Harm::Repeated));
             match restless.filter(|_| both.into_iter().any(has_lost_position)) {
@@ -119,24 +98,18 @@ impl Session {
             limits,
             &both.map(|run_summary| (&run_summary.harms, Some(run_summary.run.flavor()))),
         );
-        let brief = effects
-            .into_iter()
-            .flatten()
-            .reduce(clauses)
-            .map(|conclusion| Brief {
-                action: kaas.subject.clone(),
-                conclusion,
-                starts_with_name: !had_no_broker && difference.is_some(),
-                costs: Vec::new(),
-                differences: main_differences(&answer.costs),
-                offsets_risk: kaas.brief_offsets_risk(),
-                exposed_names: kaas.exposed_names(),
-                limits: answer.limits.clone(),
-            });
+        let brief = effects.into_iter().flatten().reduce(clauses).map(|conclusion| Brief {
+            action: kaas.subject.clone(),
+            conclusion,
+            starts_with_name: !had_no_broker && difference.is_some(),
+            costs: Vec::new(),
+            differences: main_differences(&answer.costs),
+            offsets_risk: kaas.brief_offsets_risk(),
+            exposed_names: kaas.exposed_names(),
+            limits: answer.limits.clone(),
+        });
         answer.can_erase_offsets = kaas.can_erase_offsets();
-        answer
-            .limits
-            .splice(..0, kaas.offsets_risk().map(Limit::message));
+        answer.limits.splice(..0, kaas.offsets_risk().map(Limit::message));
         answer.notes.extend(kaas.offsets_notes());
         (answer, brief, summaries.into())
     }
@@ -177,11 +150,7 @@ fn costs(table: &Table, both @ [kaas, _]: [&RunSummary; 2], stated: Option<Metri
             _ => rows.any(|row| row.matters),
         }
     };
-    table.costs(
-        kaas.metrics()
-            .chain(COUNTS)
-            .map(|metric| (metric, is_shown(metric))),
-    )
+    table.costs(kaas.metrics().chain(COUNTS).map(|metric| (metric, is_shown(metric))))
 }
 
 /// What a comparison of brokers does not measure.
@@ -202,9 +171,7 @@ fn summary(run_summary: &RunSummary, reason: Option<&Explanation>) -> Option<Mes
         placement = run_summary.harms.clause(Harm::NoCoordinator);
     }
     let facts = [
-        run_summary
-            .empty_brokers()
-            .or_else(|| run_summary.no_move()),
+        run_summary.empty_brokers().or_else(|| run_summary.no_move()),
         run_summary.election(),
         run_summary.progress(),
         run_summary.carried_on(),
@@ -223,26 +190,17 @@ impl<'a> WorstDifference<'a> {
             Harm::Paused => !kaas.had_no_broker && !kafka.had_no_broker,
             _ => true,
         };
-        Harm::ALL
-            .into_iter()
-            .filter(is_comparable)
-            .map(Some)
-            .chain([None])
-            .find_map(|harm| {
-                let metric = harm.map_or(Metric::LongestOutage, Harm::metric);
-                let (better, worse) = match [[0, 1], [1, 0]]
-                    .map(|[one, other]| table.is_clearly_better(metric, one, other))
-                {
-                    [true, _] => (kaas, kafka),
-                    [_, true] => (kafka, kaas),
-                    _ => return None,
-                };
-                Some(Self {
-                    worse,
-                    better,
-                    harm,
-                })
-            })
+        Harm::ALL.into_iter().filter(is_comparable).map(Some).chain([None]).find_map(|harm| {
+            let metric = harm.map_or(Metric::LongestOutage, Harm::metric);
+            let (better, worse) = match [[0, 1], [1, 0]]
+                .map(|[one, other]| table.is_clearly_better(metric, one, other))
+            {
+                [true, _] => (kaas, kafka),
+                [_, true] => (kafka, kaas),
+                _ => return None,
+            };
+            Some(Self { worse, better, harm })
+        })
     }
 
     /// The longest pause, if only the worse system has any.

@@ -87,10 +87,9 @@ impl Session {
             .any(|harm| harm.is_lasting() && own.harms.amount(harm) != other.harms.amount(harm));
         // How evenly groups are spread can be compared only between the same number of them.
         let has_same_groups = own.harms.unavailable.1 == other.harms.unavailable.1;
-        let general = (OF_GROUPS
-            .into_iter()
-            .chain(OF_BALANCE.into_iter().filter(|_| has_same_groups)))
-        .filter(|_| !has_lasting);
+        let general =
+            (OF_GROUPS.into_iter().chain(OF_BALANCE.into_iter().filter(|_| has_same_groups)))
+                .filter(|_| !has_lasting);
         let counts = |metric| {
             [0, 1].map(|column| {
                 table
@@ -98,11 +97,9 @@ impl Session {
                     .map_or(0, |own| usize::try_from(own.value).unwrap_or(usize::MAX))
             })
         };
-        let main = (expected
-            .into_iter()
-            .chain(general.map(|metric| (metric, None))))
-        .map(|(metric, variant)| (metric, variant, counts(metric)))
-        .find(|(.., [own, other])| own != other);
+        let main = (expected.into_iter().chain(general.map(|metric| (metric, None))))
+            .map(|(metric, variant)| (metric, variant, counts(metric)))
+            .find(|(.., [own, other])| own != other);
         let variant = main.and_then(|(_, variant, _)| variant);
         let variant = variant.or(variants.first().copied().filter(|_| variants.len() == 1));
         let [name, _] = titles.clone();
@@ -123,13 +120,9 @@ impl Session {
         let answer = &mut contrast.answer;
         // A loss that has happened is not told as a risk. If the runs differ in it, its row leads.
         let main = match main {
-            Some((Metric::OffsetsAtRisk, variant, _)) => {
-                (own.harms.lost.len() == other.harms.lost.len()).then_some((
-                    Metric::OffsetsAtRisk,
-                    variant,
-                    both.map(|run| run.exposed.len()),
-                ))
-            }
+            Some((Metric::OffsetsAtRisk, variant, _)) => (own.harms.lost.len()
+                == other.harms.lost.len())
+            .then_some((Metric::OffsetsAtRisk, variant, both.map(|run| run.exposed.len()))),
             other => other,
         };
         if let Some((metric, _, amounts @ [ours, theirs])) = main {
@@ -150,15 +143,11 @@ impl Session {
             contrast.summaries = (!is_on_cards).then(|| amounts.map(|amount| count(key, amount)));
             contrast.is_past = matches!(metric, Metric::Moves | Metric::Busiest) && !is_on_cards;
             rows.retain(|row| *row != metric);
-        } else if let Some(metric) = rows
-            .iter()
-            .copied()
-            .find(|metric| differs_clearly(&table, *metric))
+        } else if let Some(metric) =
+            rows.iter().copied().find(|metric| differs_clearly(&table, *metric))
         {
             let amounts = [0, 1].map(|column| {
-                table
-                    .measured(column, metric)
-                    .map_or_else(Amount::unknown, Measured::amount)
+                table.measured(column, metric).map_or_else(Amount::unknown, Measured::amount)
             });
             let labelled = |text| title(metric.into(), [Some(text), None]);
             let [ours, theirs] = amounts.clone().map(|amount| amount.text);
@@ -189,10 +178,7 @@ impl Session {
         }
         add_limits(answer, both, &titles);
         answer.can_erase_offsets = both.into_iter().any(RunSummary::can_erase_offsets);
-        let rows = rows
-            .into_iter()
-            .enumerate()
-            .map(|(index, metric)| (metric, index < ROWS_MAX));
+        let rows = rows.into_iter().enumerate().map(|(index, metric)| (metric, index < ROWS_MAX));
         answer.costs = table.costs(rows.chain(main.map(|(metric, ..)| (metric, false))));
         answer.costs.scope = Some(own.coverage());
         contrast
@@ -204,12 +190,8 @@ impl Session {
         let changes = self.design().changes();
         let differing =
             changes.filter(|(rule, variant)| baseline.design().get(rule) != Some(variant));
-        let [ours, theirs] = [self, baseline].map(|session| {
-            session
-                .actions()
-                .iter()
-                .map(|action| (action.at, &action.steps))
-        });
+        let [ours, theirs] = [self, baseline]
+            .map(|session| session.actions().iter().map(|action| (action.at, &action.steps)));
         let has_same_actions = ours.eq(theirs);
         differing.filter(|_| has_same_actions).collect()
     }
@@ -256,18 +238,12 @@ fn add_limits(answer: &mut Answer, both: [&RunSummary; 2], titles: &[Message; 2]
 
 fn knows_all_costs(run_summary: &RunSummary) -> bool {
     let mut disruption = run_summary.harms.disruption.iter();
-    run_summary
-        .rows()
-        .iter()
-        .all(|row| row.amount.number.is_some())
+    run_summary.rows().iter().all(|row| row.amount.number.is_some())
         && !disruption.any(|all| all.is_truncated || all.has_uncounted_records)
 }
 
 fn is_known(table: &Table, metric: Metric) -> bool {
-    table
-        .columns
-        .iter()
-        .all(|column| column.measured(metric).is_some())
+    table.columns.iter().all(|column| column.measured(metric).is_some())
 }
 
 /// Whether both runs know a cost, and the phase of their timers does not explain its difference.
@@ -281,23 +257,14 @@ fn differs_clearly(table: &Table, metric: Metric) -> bool {
 /// The costs that are written differently, the worst kind first, and then those that only one run knows.
 fn differing_rows(table: &Table, both: [&RunSummary; 2]) -> Vec<Metric> {
     let differs = |metric: &Metric| {
-        let [one, other] = [0, 1].map(|column| {
-            table
-                .measured(column, *metric)
-                .and_then(|own| own.amount().number)
-        });
+        let [one, other] = [0, 1]
+            .map(|column| table.measured(column, *metric).and_then(|own| own.amount().number));
         one != other
             && !(metric.unit() == Unit::Ms
-                && one
-                    .zip(other)
-                    .is_some_and(|(one, other)| round_alike(one, other)))
+                && one.zip(other).is_some_and(|(one, other)| round_alike(one, other)))
     };
-    let longer = both
-        .into_iter()
-        .max_by_key(|summary| summary.metrics().count());
-    let all = COUNTS
-        .into_iter()
-        .chain(longer.into_iter().flat_map(RunSummary::metrics));
+    let longer = both.into_iter().max_by_key(|summary| summary.metrics().count());
+    let all = COUNTS.into_iter().chain(longer.into_iter().flat_map(RunSummary::metrics));
     let mut rows = Vec::from_iter(all.filter(differs));
     rows.sort_by_key(|metric| (!is_known(table, *metric), metric.weight()));
     rows

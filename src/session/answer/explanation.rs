@@ -329,18 +329,13 @@ impl Explanation {
             }
             Self::NoOffset(consumer) => named(keys::OUTCOME_WHY_NO_OFFSET, &consumer),
             Self::NoAutoCommit(consumer) => named(keys::OUTCOME_WHY_NO_COMMIT, &consumer),
-            Self::Uncommitted(Origin {
-                names,
-                fault: Fault::Move | Fault::Restart,
-            }) => Message::new(keys::OUTCOME_WHY_REPEATED_KAAS).with("names", brokers(&names)),
+            Self::Uncommitted(Origin { names, fault: Fault::Move | Fault::Restart }) => {
+                Message::new(keys::OUTCOME_WHY_REPEATED_KAAS).with("names", brokers(&names))
+            }
             Self::Uncommitted(origin) => origin.named_in(keys::OUTCOME_WHY_REPEATED, flavor),
             Self::UnsupportedProtocol => keys::OUTCOME_UNSUPPORTED.into(),
             Self::ConsumersFailed(ids, error) => consumer_failure(&ids, error),
-            Self::AssignorsDiffer {
-                consumer,
-                offered,
-                common,
-            } => {
+            Self::AssignorsDiffer { consumer, offered, common } => {
                 let names =
                     |all: Vec<Assignor>| Vec::from_iter(all.into_iter().map(Assignor::as_str));
                 named(keys::OUTCOME_WHY_ASSIGNORS, &consumer)
@@ -358,12 +353,7 @@ impl Explanation {
             Self::InstanceHeld(by, instance) => {
                 named(keys::OUTCOME_WHY_INSTANCE_HELD, &by).with("instance", shown(&instance))
             }
-            Self::StaticMember {
-                consumer,
-                instance,
-                has_closed,
-                successor,
-            } => {
+            Self::StaticMember { consumer, instance, has_closed, successor } => {
                 let member = named(keys::OUTCOME_WHY_STATIC, &consumer)
                     .with("instance", shown(&instance))
                     .with("end", if has_closed { "close" } else { "crash" });

@@ -49,11 +49,8 @@ pub(super) fn exposed_groups(
             let mut tried = takeovers.clone();
             tried.retain(|(group, _)| committer_at(group, state.at) == Some(committer));
             if !tried.is_empty()
-                && let Ok(before) = run
-                    .playback()
-                    .state_at(state.frames.saturating_sub(1))
-                    .system()
-                    .kaas()
+                && let Ok(before) =
+                    run.playback().state_at(state.frames.saturating_sub(1)).system().kaas()
             {
                 exposed.extend(before.possible_losses(&tried, committer, caches));
             }
@@ -67,11 +64,7 @@ pub(super) fn exposed_groups(
         };
         let mut others = run.scene().groups.iter().map(|group| &group.id);
         if others.any(|group| !exposed.contains_key(group) && may_commit(group)) {
-            let exposure = Exposure {
-                committer,
-                caches,
-                ..Exposure::OF_SNAPSHOT
-            };
+            let exposure = Exposure { committer, caches, ..Exposure::OF_SNAPSHOT };
             let planned = planned_groups(session, run, &stops, exposure);
             for (group, loss) in planned.into_iter().filter(|(group, _)| may_commit(group)) {
                 exposed.entry(group).or_insert(loss);
@@ -90,27 +83,19 @@ pub(super) fn takeovers(
     position: u32,
 ) -> Vec<(&PlacementState, Vec<Takeover>)> {
     let (mut lanes, mut found) = (BTreeMap::new(), Vec::new());
-    let reached = placement
-        .states
-        .iter()
-        .take_while(|state| state.frames <= position);
+    let reached = placement.states.iter().take_while(|state| state.frames <= position);
     for (index, state) in reached.enumerate().take(states.end) {
         lanes.extend(state.changes.iter().map(|change| (change.group, change.to)));
-        let previous = index
-            .checked_sub(1)
-            .and_then(|index| placement.states.get(index));
+        let previous = index.checked_sub(1).and_then(|index| placement.states.get(index));
         let Some(previous) = previous.filter(|_| states.contains(&index)) else {
             continue;
         };
         let moves = state.changes.iter().filter(|change| change.from.is_some());
         let moved = moves.map(|change| (&change.group, &change.to));
-        let waiting = lanes
-            .iter()
-            .filter(|(_, lane)| lane.is_some_and(|lane| !previous.is_serving(lane)));
+        let waiting =
+            lanes.iter().filter(|(_, lane)| lane.is_some_and(|lane| !previous.is_serving(lane)));
         let served = moved.chain(waiting).filter_map(|(group, lane)| {
-            let broker = placement
-                .brokers
-                .get(lane.filter(|lane| state.is_serving(*lane))?)?;
+            let broker = placement.brokers.get(lane.filter(|lane| state.is_serving(*lane))?)?;
             Some((placement.groups.get(*group)?.clone(), broker.clone()))
         });
         found.push((state, served.collect()));

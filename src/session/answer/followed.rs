@@ -27,11 +27,8 @@ impl Session {
         let changes = states.iter().flat_map(|state| &state.changes);
         let index = placement.index_of(group);
         let changes = changes.filter(|change| Some(change.group) == index);
-        let mut lanes = Vec::from_iter(
-            changes
-                .flat_map(|change| [change.from, change.to])
-                .flatten(),
-        );
+        let mut lanes =
+            Vec::from_iter(changes.flat_map(|change| [change.from, change.to]).flatten());
         lanes.retain(|lane| *lane != placement.unplaced_lane());
         lanes.dedup();
         let moves = match all.run.scene().group(group) {
@@ -47,11 +44,7 @@ impl Session {
             row.values.insert(0, amount);
         }
 
-        if costs
-            .rows
-            .iter()
-            .all(|row| row.values.first() == row.values.last())
-        {
+        if costs.rows.iter().all(|row| row.values.first() == row.values.last()) {
             costs.scope = Some(of_one);
             costs.rows.iter_mut().for_each(|row| row.values.truncate(1));
         } else {

@@ -124,19 +124,13 @@ pub(super) struct Row {
 impl Row {
     /// A row matters if its amount is above 0. One of records matters anyway, unless real kaas can skip more.
     pub(super) fn of(metric: Metric, trace: &Trace) -> Self {
-        let amount = metric
-            .of(trace)
-            .map_or_else(Amount::unknown, Measured::amount);
+        let amount = metric.of(trace).map_or_else(Amount::unknown, Measured::amount);
         let matters = match metric {
             Metric::Repeated => true,
             Metric::Skipped if amount.number == Some(0) => !trace.can_skip_more,
             _ => amount.number > Some(0) && !COUNTS.contains(&metric),
         };
-        Self {
-            metric,
-            amount,
-            matters,
-        }
+        Self { metric, amount, matters }
     }
 
     /// The harm that the row measures.
@@ -158,10 +152,7 @@ impl Harms {
             unavailable: (scene.unavailable().count(), scene.groups.len()),
             ..Trace::default()
         };
-        Self {
-            trace,
-            switched_off: None,
-        }
+        Self { trace, switched_off: None }
     }
 
     /// All harms of a run since `start`, which is its beginning if `is_whole`, and otherwise that of its last action.
@@ -209,10 +200,7 @@ impl Harms {
             disruption,
             ..Self::of_scene(scene).trace
         };
-        Self {
-            trace,
-            switched_off: None,
-        }
+        Self { trace, switched_off: None }
     }
 
     /// Notes whether a setting of the scenario keeps groups without a coordinator.
@@ -251,11 +239,9 @@ impl Harms {
             Harm::Skipped => amount(keys::OUTCOME_RECORDS_SKIPPED)
                 .with("groups", words::groups(&self.disruption.as_ref()?.skipping)),
             Harm::Stopped => amount(keys::OUTCOME_STOPPED),
-            Harm::NoCoordinator => share(
-                keys::OUTCOME_UNAVAILABLE,
-                self.unavailable.0,
-                self.unavailable.1,
-            ),
+            Harm::NoCoordinator => {
+                share(keys::OUTCOME_UNAVAILABLE, self.unavailable.0, self.unavailable.1)
+            }
             Harm::StillPaused => amount(keys::OUTCOME_STILL_PAUSED),
             Harm::Paused => self
                 .describe_pauses(keys::OUTCOME_PAUSED)?
@@ -273,23 +259,13 @@ impl Harms {
             (true, true) => "recurring",
             (false, _) => "varied",
         };
-        let owner = if disruption.stalled_ms > 0 {
-            "stalled"
-        } else {
-            "none"
-        };
-        Some(
-            count(key, disruption.pauses.len())
-                .with("owner", owner)
-                .with("spread", spread),
-        )
+        let owner = if disruption.stalled_ms > 0 { "stalled" } else { "none" };
+        Some(count(key, disruption.pauses.len()).with("owner", owner).with("spread", spread))
     }
 
     /// The same metrics for every run, or none without simulated consumers.
     pub(super) fn metrics(&self) -> impl Iterator<Item = Metric> {
-        OF_CONSUMERS
-            .into_iter()
-            .filter(|_| self.disruption.is_some())
+        OF_CONSUMERS.into_iter().filter(|_| self.disruption.is_some())
     }
 
     pub(super) fn rows(&self) -> Vec<Row> {
@@ -317,9 +293,7 @@ impl Harms {
             (Some(only), None) => only.to_string(),
             (Some(low), Some(high)) => format!("{low}–{high}"),
         };
-        Message::new(keys::OUTCOME_SCOPE_RATE)
-            .with("scope", vec![scope])
-            .with("rate", rate)
+        Message::new(keys::OUTCOME_SCOPE_RATE).with("scope", vec![scope]).with("rate", rate)
     }
 
     pub(super) fn counts(&self) -> [Row; 4] {

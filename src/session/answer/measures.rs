@@ -16,34 +16,25 @@ use crate::{Run, Session};
 /// The broker that has had the most groups during these actions, and their number.
 pub(super) fn busiest(run: &Run, actions: Range<usize>) -> Option<(Arc<str>, usize)> {
     let placement = run.placement();
-    let (states, brokers) = (
-        placement.states_of(actions),
-        placement.brokers.iter().enumerate().rev(),
-    );
+    let (states, brokers) =
+        (placement.states_of(actions), placement.brokers.iter().enumerate().rev());
     let peaks = brokers.map(|(lane, id)| (id.clone(), placement.peak(lane, states.clone())));
-    peaks
-        .filter(|(_, count)| *count > 0)
-        .max_by_key(|(_, count)| *count)
+    peaks.filter(|(_, count)| *count > 0).max_by_key(|(_, count)| *count)
 }
 
 impl Session {
     /// The trace of the last action or rolling restart, with the parts that these metrics need.
     pub(crate) fn trace(&self, metrics: &[Metric]) -> Option<Trace> {
         let scope = self.scope()?;
-        Some(self.trace_of(
-            &RunSummary::new(self, self.primary(), &scope),
-            scope.first,
-            metrics,
-        ))
+        Some(self.trace_of(&RunSummary::new(self, self.primary(), &scope), scope.first, metrics))
     }
 
     /// The same for a summary of the actions from `first` on.
     pub(super) fn trace_of(&self, summary: &RunSummary, first: usize, metrics: &[Metric]) -> Trace {
         let (run, actions, mut trace) =
             (&summary.run, first..self.actions_started(), summary.trace());
-        let (placement, scene, wants) = (run.placement(), run.scene(), |metric| {
-            metrics.contains(&metric)
-        });
+        let (placement, scene, wants) =
+            (run.placement(), run.scene(), |metric| metrics.contains(&metric));
         let at_risk = |committer| {
             // Without simulated consumers, the summary has assumed the same.
             let is_known = committer == Committer::Assigned
@@ -57,19 +48,11 @@ impl Session {
             groups.extend(summary.harms.lost.iter().cloned());
             groups.len()
         };
-        let running = scene
-            .brokers
-            .iter()
-            .filter(|broker| self.is_running(&broker.id));
+        let running = scene.brokers.iter().filter(|broker| self.is_running(&broker.id));
         let loads = Vec::from_iter(running.map(|broker| broker.groups.len()));
         let peak = busiest(run, actions.clone()).map_or(0, |(_, groups)| groups);
-        let states = placement
-            .states
-            .get(placement.states_of(actions.clone()))
-            .unwrap_or_default();
-        let reached = states
-            .iter()
-            .take_while(|state| state.frames <= run.position());
+        let states = placement.states.get(placement.states_of(actions.clone())).unwrap_or_default();
+        let reached = states.iter().take_while(|state| state.frames <= run.position());
         let consumers = run.all_consumers().values().flatten();
         let waiting = consumers
             .filter(|status| matches!(status.state, State::Rediscovering | State::Rebalancing));
@@ -82,12 +65,8 @@ impl Session {
             stale: Some(scene.stale_copies),
             dropped: wants(Metric::DroppedGroups)
                 .then(|| dropped_until(run.playback(), run.position())),
-            listed: wants(Metric::ListedStaleGroups).then(|| {
-                run.simulation()
-                    .system()
-                    .kaas()
-                    .map_or(0, |kaas| listed(kaas))
-            }),
+            listed: wants(Metric::ListedStaleGroups)
+                .then(|| run.simulation().system().kaas().map_or(0, |kaas| listed(kaas))),
             waiting: Some(waiting.count()),
             at_risk: Some(match by_committer {
                 true => at_risk(Committer::Member),

@@ -23,16 +23,11 @@ impl Session {
             all.extend(phases.filter_map(|phase| Some((phase.at, self.phase_sentence(phase)?))));
         }
         let run = self.primary();
-        let ends = run
-            .events()
-            .iter()
-            .filter(|event| event.what == EventKind::ClientEnded);
+        let ends = run.events().iter().filter(|event| event.what == EventKind::ClientEnded);
         for event in ends {
             let failed = failed_consumers(run.simulation(), std::slice::from_ref(event));
             all.extend(
-                failed
-                    .into_iter()
-                    .map(|(id, error)| (event.at, consumer_failure(&[id], error))),
+                failed.into_iter().map(|(id, error)| (event.at, consumer_failure(&[id], error))),
             );
         }
         all.sort_by_key(|(at, _)| *at);
@@ -40,9 +35,7 @@ impl Session {
             let text = sentences(instant.iter().map(|(_, text)| Some(text.clone())))?;
             Some((instant.first()?.0, text))
         };
-        all.chunk_by(|(one, _), (next, _)| one == next)
-            .filter_map(line)
-            .collect()
+        all.chunk_by(|(one, _), (next, _)| one == next).filter_map(line).collect()
     }
 
     fn told(&self, action: &Action) -> Message {
@@ -53,10 +46,9 @@ impl Session {
             ActionKind::Consumer { id, change } => {
                 named(keys::TOLD_CONSUMER, id).with("change", <&str>::from(change))
             }
-            ActionKind::AddConsumers {
-                group,
-                count: added,
-            } => count(keys::TOLD_ADD_CONSUMERS, *added).with("name", shown(group)),
+            ActionKind::AddConsumers { group, count: added } => {
+                count(keys::TOLD_ADD_CONSUMERS, *added).with("name", shown(group))
+            }
             ActionKind::Topic(TopicChange::Create(name)) => named(keys::TOLD_CREATE_TOPIC, name),
             ActionKind::Topic(TopicChange::Expand(name)) => named(keys::TOLD_EXPAND_TOPIC, name),
             ActionKind::DeleteTopic(name) => named(keys::TOLD_DELETE_TOPIC, name),

@@ -21,10 +21,7 @@ impl RunSummary {
     pub(super) fn explain(&self) -> (Option<Explanation>, Vec<Explanation>) {
         let scene = self.run.scene();
         let worst = self.harms.worst();
-        let lesser = Harm::ALL
-            .into_iter()
-            .filter(|harm| self.harms.amount(*harm) > 0)
-            .skip(1);
+        let lesser = Harm::ALL.into_iter().filter(|harm| self.harms.amount(*harm) > 0).skip(1);
         // The cause of a lesser harm does not explain the conclusion, but a default that decides
         // the number of repeats must be seen with it.
         let mut remarks = Vec::from_iter(lesser.map(|harm| self.why(harm)));
@@ -50,15 +47,9 @@ impl RunSummary {
             _ if worst.is_none() => self.eager_rebalance(),
             _ => None,
         };
-        let change = self
-            .conversion()
-            .or(handover)
-            .filter(|_| !self.is_series || worst.is_none());
+        let change = self.conversion().or(handover).filter(|_| !self.is_series || worst.is_none());
         let addition = addition.or(change);
-        cause = cause
-            .into_iter()
-            .chain(addition.clone())
-            .reduce(Explanation::and);
+        cause = cause.into_iter().chain(addition.clone()).reduce(Explanation::and);
         // Candidates for the reason are in order of preference. A remark is never the reason.
         let mut candidates = vec![cause.take_if(|_| worst.is_some_and(Harm::is_lasting))];
         let failover = self.slow_failover();
@@ -74,13 +65,7 @@ impl RunSummary {
             // Why groups have moved comes first, and then briefly why that has paused them.
             let is_rebuilt = matches!(
                 cause,
-                Some(Explanation::Waited(
-                    Origin {
-                        fault: Fault::Move,
-                        ..
-                    },
-                    Wait::Rebuild
-                ))
+                Some(Explanation::Waited(Origin { fault: Fault::Move, .. }, Wait::Rebuild))
             );
             let rehash = self.rehash().or_else(|| self.shrunk());
             let rehash = rehash.map(|why| match cause.take_if(|_| is_rebuilt) {
@@ -97,12 +82,7 @@ impl RunSummary {
         }
         candidates.push(failover.into_iter().chain(cause).reduce(Explanation::and));
         // Neither groups that stay nor the way in which consumers have recovered explain a harm.
-        let recovery = [
-            self.no_move(),
-            self.removals(),
-            self.progress(),
-            self.carried_on(),
-        ];
+        let recovery = [self.no_move(), self.removals(), self.progress(), self.carried_on()];
         if worst.is_none() {
             candidates.extend(recovery);
         } else {
@@ -120,17 +100,12 @@ impl RunSummary {
         }
         notes.retain(|note| Some(note) != reason.as_ref() && Some(note) != addition.as_ref());
         // An edit of assignment.json ends with the sweep.
-        let is_edit = matches!(
-            self.outcome.action,
-            ActionKind::Pin { .. } | ActionKind::WriteAssignment
-        );
+        let is_edit =
+            matches!(self.outcome.action, ActionKind::Pin { .. } | ActionKind::WriteAssignment);
         match (reason, swept(scene).filter(|_| is_edit && !self.is_series)) {
             (reason, Some(sweep)) => {
                 notes.retain(|note| *note != sweep);
-                (
-                    reason.into_iter().chain([sweep]).reduce(Explanation::and),
-                    notes,
-                )
+                (reason.into_iter().chain([sweep]).reduce(Explanation::and), notes)
             }
             (reason, None) => (reason, notes),
         }
@@ -141,21 +116,15 @@ impl RunSummary {
         let disruption = self.harms.disruption.as_ref();
         let general = self.harms.reason(harm);
         if harm == Harm::Stopped {
-            return general
-                .into_iter()
-                .chain(self.failure())
-                .reduce(Explanation::and);
+            return general.into_iter().chain(self.failure()).reduce(Explanation::and);
         }
         general.or_else(|| match harm {
             Harm::NoCoordinator => self.no_move().or_else(|| unavailable(self.run.scene())),
             Harm::Skipped => {
                 let group = disruption?.skipping.first()?;
-                self.unstorable_id(group)
-                    .or_else(|| self.reset_to_end(group))
-                    .or_else(|| {
-                        Chain::of(&self.run, group)
-                            .explain_reset(self.start.., &[OffsetReset::Latest])
-                    })
+                self.unstorable_id(group).or_else(|| self.reset_to_end(group)).or_else(|| {
+                    Chain::of(&self.run, group).explain_reset(self.start.., &[OffsetReset::Latest])
+                })
             }
             Harm::StillPaused | Harm::Paused => self.why_paused(harm)?.ok(),
             Harm::Repeated => match disruption?.rewind.as_ref()? {
@@ -223,18 +192,11 @@ impl RunSummary {
 
     /// Why a group that has never committed has skipped records.
     fn reset_to_end(&self, group: &Arc<str>) -> Option<Explanation> {
-        let mut events = self
-            .run
-            .events()
-            .iter()
-            .filter(|event| event.group.as_ref() == Some(group));
+        let mut events =
+            self.run.events().iter().filter(|event| event.group.as_ref() == Some(group));
         let has_offsets = events.any(|event| matches!(event.what, EventKind::OffsetsStored { .. }));
         let clients = self.run.simulation().clients();
-        let mut all = self
-            .run
-            .consumers(group)
-            .iter()
-            .filter_map(|status| clients.get(&status.id));
+        let mut all = self.run.consumers(group).iter().filter_map(|status| clients.get(&status.id));
         let group = group.clone();
         (!has_offsets && !all.any(|one| commits(one.settings()) || overruns(one.settings())))
             .then_some(Explanation::ResetToEnd { group })
@@ -248,10 +210,8 @@ impl RunSummary {
     /// Why an added or started broker coordinates nothing.
     pub(super) fn empty_brokers(&self) -> Option<Explanation> {
         let (empty, reason) = (&self.outcome.empty_brokers, self.outcome.empty_reason?);
-        let is_final = matches!(
-            reason,
-            Reason::Pinned(_) | Reason::SameHash | Reason::NoOffsetsPartitions
-        );
+        let is_final =
+            matches!(reason, Reason::Pinned(_) | Reason::SameHash | Reason::NoOffsetsPartitions);
         is_final.then(|| Explanation::BrokersStayEmpty(empty.clone(), self.reason(reason).into()))
     }
 
@@ -278,9 +238,7 @@ impl RunSummary {
             Reason::NoOffsetsPartitions => Explanation::NoOffsetsPartitions,
             Reason::OutOfSync => Explanation::OutOfSync,
             Reason::AwaitsRecompute => Explanation::AwaitsRecompute,
-            Reason::AwaitsRead => Explanation::AwaitsRead {
-                moves: scene.pending_moves,
-            },
+            Reason::AwaitsRead => Explanation::AwaitsRead { moves: scene.pending_moves },
             Reason::Ignored(rejection) => Explanation::AssignmentIgnored(rejection),
             Reason::Unchanged => unavailable(scene)
                 .or_else(|| holding_pins(scene))
@@ -298,9 +256,7 @@ impl RunSummary {
         } else {
             Explanation::Rehashed
         };
-        let emptied = ids(self.run.scene(), |broker| {
-            broker.lost > 0 && broker.groups.is_empty()
-        });
+        let emptied = ids(self.run.scene(), |broker| broker.lost > 0 && broker.groups.is_empty());
         if emptied.is_empty() {
             return Some(cause);
         }
@@ -328,19 +284,12 @@ impl RunSummary {
 
     /// Why a group moved when its pin was removed.
     fn unpinned(&self) -> Option<Explanation> {
-        let ActionKind::Pin {
-            groups,
-            broker: None,
-        } = &self.outcome.action
-        else {
+        let ActionKind::Pin { groups, broker: None } = &self.outcome.action else {
             return None;
         };
         let group = self.run.scene().group(groups.first()?)?;
         let (from, to) = group.moved_from.clone().zip(group.coordinator.clone())?;
-        Some(Explanation::Unpinned {
-            group: group.id.clone(),
-            moved: Move { from, to },
-        })
+        Some(Explanation::Unpinned { group: group.id.clone(), moved: Move { from, to } })
     }
 
     fn conversion(&self) -> Option<Explanation> {
@@ -407,10 +356,7 @@ fn holding_pins(scene: &Scene) -> Option<Explanation> {
             && broker.health == Health::Alive
             && broker.listed.is_some_and(|listed| listed != Health::Alive)
     })?;
-    Some(Explanation::PinsHold {
-        groups: broker.pinned,
-        broker: broker.id.clone(),
-    })
+    Some(Explanation::PinsHold { groups: broker.pinned, broker: broker.id.clone() })
 }
 
 /// Why the first two groups without a live coordinator have none.
@@ -432,10 +378,7 @@ pub(super) fn unavailable(scene: &Scene) -> Option<Explanation> {
 }
 
 fn swept(scene: &Scene) -> Option<Explanation> {
-    let groups = scene
-        .groups
-        .iter()
-        .filter(|group| group.swept_from.is_some());
+    let groups = scene.groups.iter().filter(|group| group.swept_from.is_some());
     let groups = Vec::from_iter(groups.map(|group| group.id.clone()));
     let by = ids(scene, |broker| !broker.swept.is_empty());
     (!groups.is_empty()).then_some(Explanation::Swept(groups, by))

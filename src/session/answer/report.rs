@@ -46,14 +46,9 @@ impl ScenarioAnswer {
         last: Option<Simulation>,
     ) -> Self {
         let Some(mut last) = last.filter(|_| report.stopped.is_none()) else {
-            let answer = Answer {
-                reason: report.stopped.clone(),
-                ..cannot_tell(keys::OUTCOME_ENDED_EARLY)
-            };
-            return Self {
-                answer,
-                replayed: None,
-            };
+            let answer =
+                Answer { reason: report.stopped.clone(), ..cannot_tell(keys::OUTCOME_ENDED_EARLY) };
+            return Self { answer, replayed: None };
         };
         let (mut answer, replayed) = if u64_of(report.events.len()) + report.omitted_events
             <= BUDGET / 2
@@ -67,10 +62,7 @@ impl ScenarioAnswer {
             let scene = Scene::new(last.system(), last.system(), BTreeSet::new, &report.events);
             let harms = Harms::of_simulation(&scene, &last, &report.events);
             let limit = Message::new(keys::OUTCOME_TOO_LARGE).with("time", vec![time(last.now())]);
-            (
-                of_final_state(scenario.steps.len(), &scene, &last, harms, limit),
-                None,
-            )
+            (of_final_state(scenario.steps.len(), &scene, &last, harms, limit), None)
         };
         if let cause @ Some(_) = counted(keys::OUTCOME_STEPS_FAILED, report.failures.len()) {
             answer = answer.gated(GateStatus::Failed, cause);
@@ -81,10 +73,7 @@ impl ScenarioAnswer {
     /// The events after the last step that the answer covers. `last` is the state after that step.
     #[must_use]
     pub fn later_events(&self, scenario: &Scenario, mut last: Simulation) -> Vec<Event> {
-        let end = self
-            .replayed
-            .as_ref()
-            .map_or(scenario.settled_end(), Session::now);
+        let end = self.replayed.as_ref().map_or(scenario.settled_end(), Session::now);
         // If the simulation stops at a limit, the answer ends there too.
         _ = last.advance_to(end.max(last.now()));
         last.drain_events()
@@ -93,10 +82,7 @@ impl ScenarioAnswer {
     /// Each action after the setup and its phases, in sentences. Those of one instant share a line.
     #[must_use]
     pub fn phases(&self) -> Vec<(Millis, Message)> {
-        self.replayed
-            .as_ref()
-            .map(Session::narration)
-            .unwrap_or_default()
+        self.replayed.as_ref().map(Session::narration).unwrap_or_default()
     }
 
     /// The answer for the steps that an interpreter has applied, counted until its present time.
@@ -130,13 +116,7 @@ impl ScenarioAnswer {
                 harms.trace.stopped.push((consumer.id().clone(), error));
             }
         }
-        of_final_state(
-            journal.count(),
-            &scene,
-            last,
-            harms,
-            keys::OUTCOME_NOT_REPLAYED.into(),
-        )
+        of_final_state(journal.count(), &scene, last, harms, keys::OUTCOME_NOT_REPLAYED.into())
     }
 
     /// The comparison of both systems.
@@ -192,27 +172,18 @@ fn of_final_state(
     let harm = harms.worst();
     let effect = match harm {
         Some(harm) => harms.clause(harm),
-        None => harms
-            .disruption
-            .as_ref()
-            .map(|_| keys::OUTCOME_NOT_PAUSED.into()),
+        None => harms.disruption.as_ref().map(|_| keys::OUTCOME_NOT_PAUSED.into()),
     };
     let subject = count(keys::OUTCOME_STEPS, steps);
     let mut answer = Answer::new(Harm::tone(harm), title(subject, [effect, None]));
     answer.reason =
         harm.and_then(|harm| Some(harms.reason(harm)?.message(Flavor::of(last.system()))));
     for row in harms.rows().into_iter().chain(harms.counts()) {
-        answer
-            .costs
-            .record(harms.adds_to_conclusion(&row), row.metric, [row.amount]);
+        answer.costs.record(harms.adds_to_conclusion(&row), row.metric, [row.amount]);
     }
     answer.costs.scope = Some(harms.coverage(0, keys::OUTCOME_ALL_GROUPS.into()));
     answer.limits.push(limit);
-    answer.limits.extend(
-        harms
-            .can_skip_more
-            .then(|| keys::OUTCOME_MOVES_NOT_TRACED.into()),
-    );
+    answer.limits.extend(harms.can_skip_more.then(|| keys::OUTCOME_MOVES_NOT_TRACED.into()));
     qualify(&mut answer, Vec::new(), &[(&harms, None)]);
     answer
 }

@@ -112,14 +112,11 @@ impl RunSummary {
 
     pub(super) fn new(session: &Session, run: &Run, scope: &Scope) -> Self {
         let (run, named, mut outcome) = scoped(session, run, scope);
-        let (started, is_whole) = (
-            session.actions_started(),
-            matches!(scope.extent, Extent::Run(_)),
-        );
-        let is_series = named
-            .last()
-            .is_some_and(|last| scope.first < session.timeline.baseline(last + 1))
-            || session.restarted_brokers(scope).is_some();
+        let (started, is_whole) =
+            (session.actions_started(), matches!(scope.extent, Extent::Run(_)));
+        let is_series =
+            named.last().is_some_and(|last| scope.first < session.timeline.baseline(last + 1))
+                || session.restarted_brokers(scope).is_some();
         outcome.skipped.take_if(|_| is_series);
         let is_measured = is_measured(session, &outcome);
         let (scene, now) = (run.scene(), run.simulation());
@@ -158,20 +155,12 @@ impl RunSummary {
                 && outage_ms >= harms.longest_pause_ms()
                 && run.placement().had_no_broker(states()),
             harms,
-            moves: if is_series {
-                run.placement().moves(states())
-            } else {
-                outcome.moved
-            },
+            moves: if is_series { run.placement().moves(states()) } else { outcome.moved },
             outage_ms,
             is_restart: session.ended_restart().is_some(),
             pace: session.restart_pace(),
-            peak: session
-                .ended_restart()
-                .and_then(|actions| busiest(&run, actions)),
-            unapplied: skipped
-                .count()
-                .saturating_sub(outcome.skipped.is_some().into()),
+            peak: session.ended_restart().and_then(|actions| busiest(&run, actions)),
+            unapplied: skipped.count().saturating_sub(outcome.skipped.is_some().into()),
             outcome,
             run,
         }
@@ -197,11 +186,7 @@ impl RunSummary {
             notes.push(keys::OUTCOME_OFFSETS_KAFKA.into());
         }
         notes.extend(remarks.into_iter().map(|why| self.say(why)));
-        notes.extend(
-            [self.pins(), self.peak(), self.pace()]
-                .into_iter()
-                .flatten(),
-        );
+        notes.extend([self.pins(), self.peak(), self.pace()].into_iter().flatten());
         notes.extend(self.offsets_notes());
         answer.steps.extend(self.pin_remedy());
         qualify(&mut answer, self.limits(), &[(&self.harms, None)]);
@@ -211,10 +196,7 @@ impl RunSummary {
     /// What to do about groups that a pin keeps on a broker that is down or does not exist.
     fn pin_remedy(&self) -> Vec<Step> {
         let scene = self.run.scene();
-        let has_alternative = scene
-            .brokers
-            .iter()
-            .any(|broker| broker.health == Health::Alive);
+        let has_alternative = scene.brokers.iter().any(|broker| broker.health == Health::Alive);
         let is_stuck = self.is_measured
             && self.harms.switched_off.is_none()
             && scene.unavailable().any(|group| group.pinned);
@@ -244,15 +226,12 @@ impl RunSummary {
     pub(super) fn stated_placement(&self) -> Option<Message> {
         let moves =
             || counted(keys::OUTCOME_MOVES, self.moves).filter(|_| self.harms.worst().is_none());
-        self.placement()
-            .or_else(moves)
-            .filter(|_| self.reports_moves())
+        self.placement().or_else(moves).filter(|_| self.reports_moves())
     }
 
     /// What the costs cover.
     pub(super) fn coverage(&self) -> Message {
-        self.harms
-            .coverage(self.start, keys::OUTCOME_ALL_GROUPS.into())
+        self.harms.coverage(self.start, keys::OUTCOME_ALL_GROUPS.into())
     }
 
     /// The rows that add to the conclusion.
@@ -286,13 +265,8 @@ impl RunSummary {
         // without adding that no group moved.
         let is_irrelevant = self.moves == 0
             && self.harms.worst().is_some()
-            && matches!(
-                self.outcome.action,
-                ActionKind::Topic(_) | ActionKind::DeleteTopic(_)
-            );
-        self.outcome
-            .placement(self.run.flavor())
-            .filter(|_| is_net && !is_irrelevant)
+            && matches!(self.outcome.action, ActionKind::Topic(_) | ActionKind::DeleteTopic(_));
+        self.outcome.placement(self.run.flavor()).filter(|_| is_net && !is_irrelevant)
     }
 
     /// The worst effect on consumers.
@@ -302,10 +276,9 @@ impl RunSummary {
                 Message::new(keys::OUTCOME_NO_BROKER).with("time", vec![time(self.no_broker_ms())]),
             ),
             Some(harm) => self.harms.clause(harm),
-            None if !self.is_measured => counted(
-                keys::OUTCOME_STILL_PAUSED,
-                self.run.unconsumed_partitions(group?),
-            ),
+            None if !self.is_measured => {
+                counted(keys::OUTCOME_STILL_PAUSED, self.run.unconsumed_partitions(group?))
+            }
             None if self.is_cut_off() => {
                 counted(keys::OUTCOME_CUT_OFF, self.outcome.consumers.removed)
             }
@@ -359,9 +332,7 @@ impl RunSummary {
 
     /// The costs to consumers, and then those of the coordinators.
     pub(super) fn metrics(&self) -> impl Iterator<Item = Metric> {
-        self.harms
-            .metrics()
-            .chain([Metric::LongestOutage, Metric::Moves])
+        self.harms.metrics().chain([Metric::LongestOutage, Metric::Moves])
     }
 
     pub(super) fn trace(&self) -> Trace {
@@ -373,16 +344,13 @@ impl RunSummary {
 
     pub(super) fn rows(&self) -> Vec<Row> {
         let trace = self.trace();
-        self.metrics()
-            .map(|metric| Row::of(metric, &trace))
-            .collect()
+        self.metrics().map(|metric| Row::of(metric, &trace)).collect()
     }
 
     /// The limits that follow from the actions. [`qualify`] adds those of the measurement.
     pub(super) fn limits(&self) -> Vec<Limit> {
         let limits = [
-            self.refused_request()
-                .map(|(api, error)| Limit::Refused(api, error)),
+            self.refused_request().map(|(api, error)| Limit::Refused(api, error)),
             Some(self.missing_topics())
                 .filter(|topics| !topics.is_empty())
                 .map(Limit::MissingTopics),
@@ -475,10 +443,7 @@ impl RunSummary {
             ActionKind::Drain(_) | ActionKind::Topic(_) => false,
             _ => return None,
         };
-        let unpinned = scene
-            .groups
-            .iter()
-            .filter(|group| group.moved && !group.pinned);
+        let unpinned = scene.groups.iter().filter(|group| group.moved && !group.pinned);
         sentences([
             counted(keys::OUTCOME_PINS_REMOVED, effects.pins_removed),
             counted(keys::OUTCOME_PINS_ADDED, effects.pins_added),

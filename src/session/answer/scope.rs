@@ -11,13 +11,8 @@ use crate::{Action, ActionKind, Session};
 /// Consumers that start within this time of the first action only populate the cluster.
 const STAGGER_MS: Millis = 5_000;
 /// The cluster commands that complete a failover by hand.
-const FOLLOW_UPS: [&str; 5] = [
-    "leader",
-    "electFirst",
-    "electPreferred",
-    "elections",
-    "reloadController",
-];
+const FOLLOW_UPS: [&str; 5] =
+    ["leader", "electFirst", "electPreferred", "elections", "reloadController"];
 
 /// The actions from `first` up to the position.
 pub(super) struct Scope {
@@ -39,22 +34,18 @@ pub(super) enum Extent {
 
 impl Session {
     pub(super) fn scope(&self) -> Option<Scope> {
-        self.whole_run()
-            .or_else(|| self.finished_restart())
-            .or_else(|| self.last_action())
+        self.whole_run().or_else(|| self.finished_restart()).or_else(|| self.last_action())
     }
 
     /// The time that the [headline](Self::headline) and its costs cover.
     #[must_use]
     pub fn stretch(&self) -> Range<Millis> {
-        self.scope()
-            .map_or(0..self.end(), |scope| scope.start..self.now())
+        self.scope().map_or(0..self.end(), |scope| scope.start..self.now())
     }
 
     /// The index of the first action that the [headline](Self::headline) covers.
     pub(crate) fn first_answered(&self) -> usize {
-        self.scope()
-            .map_or(self.actions_started(), |scope| scope.first)
+        self.scope().map_or(self.actions_started(), |scope| scope.first)
     }
 
     pub(super) fn last_action(&self) -> Option<Scope> {
@@ -70,11 +61,7 @@ impl Session {
 
     pub(super) fn scope_from(&self, first: usize, extent: Extent) -> Option<Scope> {
         let start = self.actions().get(first)?.at;
-        Some(Scope {
-            first,
-            start,
-            extent,
-        })
+        Some(Scope { first, start, extent })
     }
 
     fn whole_run(&self) -> Option<Scope> {
@@ -123,9 +110,7 @@ fn named_actions(actions: &[Arc<Action>]) -> Vec<usize> {
     let listed = actions.iter().enumerate();
     let listed = listed.filter(|(_, action)| action.kind.appears_in_summary());
     let later = listed.clone().skip_while(|(_, action)| populates(action));
-    let main = later
-        .clone()
-        .filter(|(_, action)| !is_follow_up(&action.kind));
+    let main = later.clone().filter(|(_, action)| !is_follow_up(&action.kind));
     let choices = [Vec::from_iter(main), later.collect(), listed.collect()];
     let chosen = choices.into_iter().find(|choice| !choice.is_empty());
     Vec::from_iter(chosen.into_iter().flatten().map(|(index, _)| index))

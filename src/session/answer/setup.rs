@@ -13,24 +13,15 @@ use crate::ActionKind;
 impl RunSummary {
     /// The last request of the scenario's own that a broker has refused.
     pub(super) fn refused_request(&self) -> Option<(ApiKey, ErrorCode)> {
-        let mut recent = self
-            .run
-            .events()
-            .iter()
-            .rev()
-            .take_while(|event| event.at >= self.start);
+        let mut recent = self.run.events().iter().rev().take_while(|event| event.at >= self.start);
         recent.find_map(|event| match &event.what {
             // A first JoinGroup gets its member id in this way.
             EventKind::Answered {
-                error: ErrorCode::None | ErrorCode::MemberIdRequired,
-                ..
+                error: ErrorCode::None | ErrorCode::MemberIdRequired, ..
             } => None,
-            EventKind::Answered {
-                request,
-                api,
-                error,
-                ..
-            } if sender(request).is_none() => Some(((*api)?, *error)),
+            EventKind::Answered { request, api, error, .. } if sender(request).is_none() => {
+                Some(((*api)?, *error))
+            }
             _ => None,
         })
     }
@@ -44,8 +35,7 @@ impl RunSummary {
             .iter()
             .flat_map(|(_, consumer)| consumer.settings().topics.iter().flatten());
         let is_deleted = |topic: &Arc<str>| {
-            self.actions()
-                .any(|kind| *kind == ActionKind::DeleteTopic(topic.clone()))
+            self.actions().any(|kind| *kind == ActionKind::DeleteTopic(topic.clone()))
         };
         let missing = wanted.filter(|topic| !known.contains_key(*topic) && !is_deleted(topic));
         Vec::from_iter(BTreeSet::from_iter(missing.cloned()))

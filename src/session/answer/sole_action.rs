@@ -55,10 +55,7 @@ impl Session {
         let mut ended = self.clone();
         ended.seek_action(all.len());
         let scope = ended.scope().filter(|scope| scope.first <= index)?;
-        let own = ended
-            .runs()
-            .iter()
-            .find(|own| Arc::ptr_eq(own.playback(), run.playback()))?;
+        let own = ended.runs().iter().find(|own| Arc::ptr_eq(own.playback(), run.playback()))?;
         Some(SoleAction {
             at: action.at,
             label: self.label(&action.kind),

@@ -26,9 +26,7 @@ impl Session {
             false => count(keys::OUTCOME_UNDER_VARIANT, design.changes().count()),
         };
         match variant_names(design).filter(|_| self.run(Flavor::Kaas).is_some()) {
-            Some(names) => under
-                .with("action", vec![actions])
-                .with("rules", vec![names]),
+            Some(names) => under.with("action", vec![actions]).with("rules", vec![names]),
             None => actions,
         }
     }
@@ -64,13 +62,7 @@ impl Outcome {
     /// How many groups have moved, and where to.
     pub(super) fn placement(&self, flavor: Flavor) -> Option<Message> {
         let moved = |key| share(key, self.moved, self.groups);
-        let is_pin = matches!(
-            self.action,
-            ActionKind::Pin {
-                broker: Some(_),
-                ..
-            }
-        );
+        let is_pin = matches!(self.action, ActionKind::Pin { broker: Some(_), .. });
         Some(match self.destinations.len() {
             _ if self.skipped.is_some() => keys::OUTCOME_SKIPPED.into(),
             _ if self.action == ActionKind::Sweep => {
@@ -91,9 +83,7 @@ impl Outcome {
 
     fn gainers(&self, flavor: Flavor) -> Vec<Message> {
         brokers(&Vec::from_iter(
-            self.destinations
-                .iter()
-                .map(|(id, _)| flavor.broker_name(id).into()),
+            self.destinations.iter().map(|(id, _)| flavor.broker_name(id).into()),
         ))
     }
 
@@ -121,10 +111,7 @@ impl Outcome {
                 named(keys::OUTCOME_ADD_CONSUMERS, group).with("count", u64_of(*count))
             }
             ActionKind::Consumer { id, change } => named(consumer_change(*change), id),
-            ActionKind::Pin {
-                groups: ids,
-                broker,
-            } => match broker {
+            ActionKind::Pin { groups: ids, broker } => match broker {
                 Some(broker) => named(keys::OUTCOME_PIN, broker),
                 None => keys::OUTCOME_UNPIN.into(),
             }
@@ -145,10 +132,7 @@ impl Outcome {
 
     fn with_file(&self, key: Key) -> Message {
         let version = self.version.map(|version| format!(" v{version}"));
-        Message::new(key).with(
-            "file",
-            format!("assignment.json{}", version.unwrap_or_default()),
-        )
+        Message::new(key).with("file", format!("assignment.json{}", version.unwrap_or_default()))
     }
 }
 

@@ -68,9 +68,7 @@ pub(super) fn title(subject: Message, effects: [Option<Message>; 2]) -> Message 
 }
 
 pub(super) fn clauses(first: Message, second: Message) -> Message {
-    Message::new(keys::OUTCOME_CLAUSES)
-        .with("first", vec![first])
-        .with("second", vec![second])
+    Message::new(keys::OUTCOME_CLAUSES).with("first", vec![first]).with("second", vec![second])
 }
 
 pub(super) fn sentences(parts: impl IntoIterator<Item = Option<Message>>) -> Option<Message> {

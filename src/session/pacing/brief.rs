@@ -26,10 +26,7 @@ impl Pacing {
             restart.map(|actions| actions.start).or(keyframe.action)
         };
         for of_edit in all.chunk_by_mut(|one, next| edit(one) == edit(next)) {
-            let lead = of_edit
-                .iter()
-                .take_while(|one| !moves_something(one))
-                .count();
+            let lead = of_edit.iter().take_while(|one| !moves_something(one)).count();
             let (lead, rest) = of_edit.split_at_mut(lead);
             fit(lead, LEAD_MAX_MICROS);
             let used: u64 = lead.iter().map(Keyframe::length).sum();

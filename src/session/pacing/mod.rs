@@ -69,16 +69,8 @@ impl Pacing {
             return self.keyframes.last().map_or(0, |last| last.micros);
         };
         let passed = (position.now - from.position.now) * from.duration;
-        let held = if holds && position == from.position {
-            0
-        } else {
-            from.hold
-        };
-        from.micros
-            + held
-            + passed
-                .checked_div(to.now - from.position.now)
-                .unwrap_or_default()
+        let held = if holds && position == from.position { 0 } else { from.hold };
+        from.micros + held + passed.checked_div(to.now - from.position.now).unwrap_or_default()
     }
 
     /// The position at a playing time, or `None` at the end.
@@ -182,9 +174,8 @@ impl Session {
             let states = run.placement().states.iter();
             for state in states.filter(|state| state.moves > 0) {
                 let stop = timeline.stop_after(system, state.frames);
-                let later = phases
-                    .iter()
-                    .skip(phases.partition_point(|phase| phase.position.stop < stop));
+                let later =
+                    phases.iter().skip(phases.partition_point(|phase| phase.position.stop < stop));
                 let is_own = |phase: &&Phase| phase.flavor.is_none_or(|own| own == run.flavor());
                 let shown = later.take_while(|phase| phase.at == state.at).find(is_own);
                 let position = shown.map_or(timeline.position(stop), |phase| phase.position);

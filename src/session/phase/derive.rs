@@ -47,28 +47,19 @@ impl Window<'_> {
         let group = self.group(is_about_members);
         let mut links = match group.as_deref().filter(|_| is_about_members) {
             Some(group) => self.membership(group),
-            None => causes
-                .into_iter()
-                .chain(self.recovery().into_iter().flatten())
-                .collect(),
+            None => causes.into_iter().chain(self.recovery().into_iter().flatten()).collect(),
         };
         // The sort is stable, so the phases of one event stay in their order.
         links.sort_by_key(|(index, _)| *index);
         links.dedup();
-        Chain {
-            links,
-            group,
-            is_about_members,
-        }
+        Chain { links, group, is_about_members }
     }
 
     /// Whether a change of topics makes consumers rebalance at the coordinators that they have.
     fn rebalances_for_topic(&self) -> bool {
         let has = |is: fn(&EventKind) -> bool| self.events.iter().any(|event| is(&event.what));
-        matches!(
-            self.action,
-            ActionKind::Topic(_) | ActionKind::DeleteTopic(_)
-        ) && has(|what| matches!(what, EventKind::ClientAssigned { .. }))
+        matches!(self.action, ActionKind::Topic(_) | ActionKind::DeleteTopic(_))
+            && has(|what| matches!(what, EventKind::ClientAssigned { .. }))
             && !has(|what| matches!(what, EventKind::CoordinatorLost { .. }))
     }
 
@@ -115,10 +106,7 @@ impl Window<'_> {
     /// The last change of leaders. Within one instant, it comes before the last group is loaded.
     fn leaders(&self) -> Link {
         let has_leader = |event: &Event| {
-            matches!(
-                event.what,
-                EventKind::OffsetsLeaderChanged { to: Some(_), .. }
-            )
+            matches!(event.what, EventKind::OffsetsLeaderChanged { to: Some(_), .. })
         };
         let last = self.events.iter().rposition(has_leader)?;
         let at = self.events.get(last)?.at;
@@ -150,11 +138,7 @@ impl Window<'_> {
 
     /// How consumers follow their coordinators.
     fn recovery(&self) -> [Link; 4] {
-        let resumes = if self.has_offsets {
-            PhaseKind::Offsets
-        } else {
-            PhaseKind::Resume
-        };
+        let resumes = if self.has_offsets { PhaseKind::Offsets } else { PhaseKind::Resume };
         let rejoin = self.last(PhaseKind::Rejoin, begins_rebalance);
         let reconnect = || {
             // A lookup can name a broker that is down, which the consumer then loses again.
@@ -195,10 +179,7 @@ impl Window<'_> {
         let joined = states.iter().find(|(_, event)| {
             matches!(
                 event.what,
-                EventKind::StateChanged {
-                    to: GroupState::CompletingRebalance,
-                    ..
-                }
+                EventKind::StateChanged { to: GroupState::CompletingRebalance, .. }
             )
         });
         let called = of_group().rfind(|(index, event)| {
@@ -232,9 +213,7 @@ impl Window<'_> {
             ),
             (
                 assigned.filter(|(index, _)| {
-                    states
-                        .last()
-                        .is_none_or(|(_, last)| self.is_later(*index, last))
+                    states.last().is_none_or(|(_, last)| self.is_later(*index, last))
                 }),
                 PhaseKind::Owners,
             ),
@@ -243,29 +222,19 @@ impl Window<'_> {
                 first(&|event| {
                     matches!(
                         event.what,
-                        EventKind::ClientStateChanged {
-                            to: MemberState::Fatal,
-                            ..
-                        }
+                        EventKind::ClientStateChanged { to: MemberState::Fatal, .. }
                     )
                 }),
                 PhaseKind::Rejection,
             ),
         ];
-        let others = others
-            .into_iter()
-            .filter_map(|(found, kind)| Some((found?.0, kind)));
-        others
-            .chain(states.iter().map(|(index, _)| (*index, PhaseKind::State)))
-            .collect()
+        let others = others.into_iter().filter_map(|(found, kind)| Some((found?.0, kind)));
+        others.chain(states.iter().map(|(index, _)| (*index, PhaseKind::State))).collect()
     }
 
     /// The metadata refresh after which a classic member sent the JoinGroup that caused this event.
     fn refresh_before(&self, index: usize) -> Option<(usize, &Event)> {
-        let Trigger::Request {
-            api: ApiKey::JoinGroup,
-            client,
-        } = Trigger::of(self.events, index)?
+        let Trigger::Request { api: ApiKey::JoinGroup, client } = Trigger::of(self.events, index)?
         else {
             return None;
         };
@@ -279,30 +248,20 @@ impl Window<'_> {
 
     /// Whether the event stores offsets, and the action is a commit.
     const fn is_commit(&self, event: &Event) -> bool {
-        matches!(
-            self.action,
-            ActionKind::Consumer {
-                change: ConsumerChange::Commit,
-                ..
-            }
-        ) && matches!(event.what, EventKind::OffsetsStored { .. })
+        matches!(self.action, ActionKind::Consumer { change: ConsumerChange::Commit, .. })
+            && matches!(event.what, EventKind::OffsetsStored { .. })
     }
 
     /// Whether the event at `index` has a later virtual time than `other`.
     fn is_later(&self, index: usize, other: &Event) -> bool {
-        self.events
-            .get(index)
-            .is_some_and(|event| event.at > other.at)
+        self.events.get(index).is_some_and(|event| event.at > other.at)
     }
 
     /// The group that the action names. Otherwise, an affected group: lost offsets take precedence
     /// over a change of coordinator, then a change of members, then a commit.
     fn group(&self, is_about_members: bool) -> Option<Arc<str>> {
         let find = |is: &dyn Fn(&Event) -> bool| {
-            self.events
-                .iter()
-                .filter(|event| is(event))
-                .find_map(|event| event.group.clone())
+            self.events.iter().filter(|event| is(event)).find_map(|event| event.group.clone())
         };
         let named = match self.action {
             ActionKind::Pin { groups, .. } => groups.first().cloned(),
@@ -339,10 +298,8 @@ pub(super) fn is_after_others(events: &[Event], event: &Event, kind: PhaseKind) 
 const fn begins_rebalance(event: &Event) -> bool {
     matches!(
         event.what,
-        EventKind::StateChanged {
-            to: GroupState::PreparingRebalance,
-            ..
-        } | EventKind::GroupEpochBumped { .. }
+        EventKind::StateChanged { to: GroupState::PreparingRebalance, .. }
+            | EventKind::GroupEpochBumped { .. }
     )
 }
 

@@ -59,9 +59,7 @@ impl Session {
         let (all, reached) = (&self.timeline.phases, self.phases_reached());
         let last = reached.checked_sub(1).and_then(|last| all.get(last));
         let Some(action) = last.map(|last| last.action).filter(|index| {
-            self.actions()
-                .get(*index)
-                .is_some_and(|action| !self.is_forgotten(*index, action))
+            self.actions().get(*index).is_some_and(|action| !self.is_forgotten(*index, action))
         }) else {
             return &[];
         };
@@ -80,9 +78,7 @@ impl Session {
     /// The index of the last of [`Session::phases`] that the position has reached.
     #[must_use]
     pub fn phase_index(&self) -> Option<usize> {
-        self.phases()
-            .iter()
-            .rposition(|phase| phase.position <= self.position)
+        self.phases().iter().rposition(|phase| phase.position <= self.position)
     }
 
     /// Pauses at one of [`Session::phases`].
@@ -105,9 +101,7 @@ impl Session {
             (Some(0), Some(first)) => self.settled_after(first.action),
             (Some(index), Some(phase)) => {
                 let index = index - usize::from(phase.at == self.now());
-                self.phases()
-                    .get(index)
-                    .map_or(self.position, |phase| phase.position)
+                self.phases().get(index).map_or(self.position, |phase| phase.position)
             }
             _ => Position::default(),
         };
@@ -123,9 +117,7 @@ impl Session {
     }
 
     fn phases_reached(&self) -> usize {
-        self.timeline
-            .phases
-            .partition_point(|phase| phase.position <= self.position)
+        self.timeline.phases.partition_point(|phase| phase.position <= self.position)
     }
 }
 
@@ -141,20 +133,11 @@ pub(super) struct Progress {
 impl Progress {
     pub(super) fn at(all: &Arc<[Phase]>, position: Position) -> Self {
         let reached = all.partition_point(|phase| phase.position <= position);
-        let is_past = reached
-            .checked_sub(1)
-            .and_then(|last| all.get(last))
-            .is_none_or(|last| {
-                last.position < position
-                    && all
-                        .get(reached)
-                        .is_none_or(|next| next.action != last.action)
-            });
-        Self {
-            all: all.clone(),
-            reached,
-            is_past,
-        }
+        let is_past = reached.checked_sub(1).and_then(|last| all.get(last)).is_none_or(|last| {
+            last.position < position
+                && all.get(reached).is_none_or(|next| next.action != last.action)
+        });
+        Self { all: all.clone(), reached, is_past }
     }
 }
 

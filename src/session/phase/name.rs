@@ -47,10 +47,7 @@ impl Session {
         let coordinator = group.and_then(|group| group.coordinator.clone());
         let Some(event) = &phase.event else {
             let kind = &self.actions().get(phase.action)?.kind;
-            return Some(of_action(
-                kind,
-                coordinator.filter(|_| phase.is_about_members),
-            ));
+            return Some(of_action(kind, coordinator.filter(|_| phase.is_about_members)));
         };
         let broker = match phase.kind {
             PhaseKind::Election | PhaseKind::Notice | PhaseKind::Write | PhaseKind::Sweep => {
@@ -62,10 +59,7 @@ impl Session {
         Some(PhaseName {
             title: phase.plain_title()?,
             broker,
-            consumer: event
-                .client
-                .clone()
-                .filter(|_| phase.kind != PhaseKind::State),
+            consumer: event.client.clone().filter(|_| phase.kind != PhaseKind::State),
             is_brief,
         })
     }

@@ -27,39 +27,21 @@ struct Placer<'t> {
 /// The phases of all actions, by position.
 pub fn all(script: &Script, runs: &[Run], timeline: &Timeline) -> Vec<Phase> {
     // What real clients send is an effect of the action before it.
-    let simulated = script
-        .actions
-        .iter()
-        .enumerate()
-        .filter(|(_, action)| !action.is_recorded());
-    let ends = simulated
-        .clone()
-        .skip(1)
-        .map(|(index, _)| index)
-        .chain([usize::MAX]);
+    let simulated = script.actions.iter().enumerate().filter(|(_, action)| !action.is_recorded());
+    let ends = simulated.clone().skip(1).map(|(index, _)| index).chain([usize::MAX]);
     let first_commits = Vec::from_iter(runs.iter().map(|run| {
         let mut events = run.playback.events().iter();
         events.position(|event| matches!(event.what, EventKind::OffsetsStored { .. }))
     }));
     let mut all = Vec::new();
-    for ((index, action), end) in simulated
-        .zip(ends)
-        .filter(|((_, action), _)| !action.is_setup())
+    for ((index, action), end) in simulated.zip(ends).filter(|((_, action), _)| !action.is_setup())
     {
-        let ranges = timeline
-            .frames_before(index)
-            .into_iter()
-            .zip(timeline.frames_before(end));
+        let ranges = timeline.frames_before(index).into_iter().zip(timeline.frames_before(end));
         let placers = runs
             .iter()
             .zip(ranges)
             .enumerate()
-            .map(|(system, (run, (from, to)))| Placer {
-                timeline,
-                run,
-                system,
-                frames: from..to,
-            });
+            .map(|(system, (run, (from, to)))| Placer { timeline, run, system, frames: from..to });
         let chains = placers
             .zip(&first_commits)
             .map(|(placer, commit)| (placer.chain(action, *commit), placer));
@@ -78,10 +60,7 @@ fn of_action(
         let steps = placer.run.projection.steps_of(index);
         placer.stop_after(placer.run.playback.frames_before(action.at, steps.end))
     });
-    let start = ends.fold(
-        timeline.stops.partition_point(|stop| stop.actions <= index),
-        usize::max,
-    );
+    let start = ends.fold(timeline.stops.partition_point(|stop| stop.actions <= index), usize::max);
     let first = Phase {
         kind: PhaseKind::Action,
         at: action.at,
@@ -118,10 +97,8 @@ impl Placer<'_> {
 
     fn chain(&self, action: &Action, first_commit: Option<usize>) -> Chain {
         let playback = self.playback();
-        let before = playback
-            .assignments()
-            .iter()
-            .rfind(|change| change.frames <= self.frames.start);
+        let before =
+            playback.assignments().iter().rfind(|change| change.frames <= self.frames.start);
         Window {
             action: &action.kind,
             events: self.events(),
@@ -148,18 +125,9 @@ impl Placer<'_> {
     /// The index of the first event that overwrote an offsets file and lost offsets that no commit
     /// restored in time.
     fn loss(&self) -> Option<usize> {
-        let lost = self
-            .playback()
-            .last_state()
-            .system()
-            .kaas()
-            .ok()?
-            .lost_offsets();
+        let lost = self.playback().last_state().system().kaas().ok()?.lost_offsets();
         let (first, last) = self.events().first().zip(self.events().last())?;
-        let loss = lost
-            .unrepaired()
-            .filter(|(at, _)| (first.at..=last.at).contains(at))
-            .min()?;
+        let loss = lost.unrepaired().filter(|(at, _)| (first.at..=last.at).contains(at)).min()?;
         self.events().iter().position(|event| {
             matches!(event.what, EventKind::FileWritten { .. })
                 && (event.at, event.group.as_ref()) == (loss.0, Some(loss.1))
@@ -185,12 +153,7 @@ impl Placer<'_> {
                 PhaseKind::Request | PhaseKind::Heartbeat | PhaseKind::Revoke | PhaseKind::Loss => {
                     self.stop_after(frame + 1)
                 }
-                _ => self.stop_after(
-                    self.playback()
-                        .frames_by(event.at)
-                        .min(limit)
-                        .max(frame + 1),
-                ),
+                _ => self.stop_after(self.playback().frames_by(event.at).min(limit).max(frame + 1)),
             };
             reached = reached.max(Position::new(stop, event.at));
             if reached == first.position && is_shown_by_action(kind) {
@@ -216,9 +179,7 @@ impl Placer<'_> {
         let event = event + self.playback().events_before(self.frames.start);
         let frames = self.playback().frames().get(..usize_of(self.frames.end));
         u32_of(
-            frames
-                .unwrap_or_default()
-                .partition_point(|frame| frame.events_until_end() <= event),
+            frames.unwrap_or_default().partition_point(|frame| frame.events_until_end() <= event),
         )
     }
 

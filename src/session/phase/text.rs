@@ -21,11 +21,7 @@ impl Session {
     /// or pins groups has their number. `None` for the action, which its [kind](crate::ActionKind) names.
     #[must_use]
     pub fn phase_title(&self, phase: &Phase) -> Option<Message> {
-        self.with_count(
-            phase,
-            phase.plain_title()?,
-            [keys::PHASE_PINS, keys::PHASE_MOVES],
-        )
+        self.with_count(phase, phase.plain_title()?, [keys::PHASE_PINS, keys::PHASE_MOVES])
     }
 
     /// The caption of the phase at the position. The last one of a move says what that has left behind.
@@ -76,10 +72,9 @@ impl Session {
             message.with("count", u64_of(count))
         };
         Some(match (phase.kind, &phase.event.as_ref()?.what) {
-            (PhaseKind::Write, EventKind::Recomputed { version }) => counted(
-                of_pins,
-                new_pins(self.run(phase.flavor?)?, *version, phase.at),
-            ),
+            (PhaseKind::Write, EventKind::Recomputed { version }) => {
+                counted(of_pins, new_pins(self.run(phase.flavor?)?, *version, phase.at))
+            }
             _ if let Some(moves) = self.moves_of(phase) => counted(of_moves, moves),
             _ => title,
         })
@@ -124,11 +119,7 @@ fn new_pins(run: &Run, version: i64, at: Millis) -> usize {
         return 0;
     };
     let pins = new.assignment().consumer_groups.iter();
-    pins.filter(|pin| {
-        old.as_ref()
-            .is_none_or(|old| old.entry(&pin.group_id).is_none())
-    })
-    .count()
+    pins.filter(|pin| old.as_ref().is_none_or(|old| old.entry(&pin.group_id).is_none())).count()
 }
 
 impl Phase {
@@ -152,23 +143,14 @@ impl Phase {
 
     /// What its texts are about: their variant, and the group's new state if there is one.
     fn topic(&self) -> (&'static str, &'static str) {
-        let is_join = matches!(
-            self.trigger,
-            Some(Trigger::Request {
-                api: ApiKey::JoinGroup,
-                ..
-            })
-        );
+        let is_join = matches!(self.trigger, Some(Trigger::Request { api: ApiKey::JoinGroup, .. }));
         match (self.kind, self.event.as_ref().map(|event| &event.what)) {
             _ if self.is_preferred_election() => ("preferred", ""),
             (_, Some(EventKind::TopicsSeen)) => ("metadata", ""),
             (PhaseKind::Sweep, Some(EventKind::AssignmentApplied { .. })) => ("unswept", ""),
             (
                 PhaseKind::State,
-                Some(EventKind::StateChanged {
-                    to: to @ GroupState::PreparingRebalance,
-                    ..
-                }),
+                Some(EventKind::StateChanged { to: to @ GroupState::PreparingRebalance, .. }),
             ) if is_join => ("held", to.as_str()),
             (kind, Some(EventKind::StateChanged { to, .. })) => (kind.into(), to.as_str()),
             (kind, _) => (kind.into(), ""),
@@ -193,10 +175,7 @@ impl Phase {
                 .with("state", state)
                 .with("order", if self.is_after_others { "last" } else { "all" })
                 .with("version", version.to_string())
-                .with(
-                    "trigger",
-                    Vec::from_iter(self.trigger.as_ref().map(Trigger::label)),
-                )
+                .with("trigger", Vec::from_iter(self.trigger.as_ref().map(Trigger::label)))
                 .with("broker", name(broker.as_deref()))
                 .with("group", name(event.group.as_deref()))
                 .with("consumer", name(event.client.as_deref())),

@@ -33,9 +33,7 @@ impl Trigger {
             return event.because.timer().map(Self::Timer);
         };
         let api = |other: &Event| match &other.what {
-            EventKind::Answered {
-                request: id, api, ..
-            } if id == request => *api,
+            EventKind::Answered { request: id, api, .. } if id == request => *api,
             EventKind::Parked { request: id, api } if id == request => Some(*api),
             _ => None,
         };

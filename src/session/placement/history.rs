@@ -72,14 +72,9 @@ impl Placement {
                     groups.remove(&change.group);
                     continue;
                 };
-                let here = GroupLanes {
-                    group,
-                    first: lane,
-                    last: lane,
-                };
-                let (lanes, history) = groups
-                    .entry(group)
-                    .or_insert_with(|| (here, GroupHistory::default()));
+                let here = GroupLanes { group, first: lane, last: lane };
+                let (lanes, history) =
+                    groups.entry(group).or_insert_with(|| (here, GroupHistory::default()));
                 lanes.last = lane;
                 if index < first {
                     lanes.first = lane;
@@ -94,9 +89,8 @@ impl Placement {
                     Interruption::CannotCommit
                 };
                 let end = self.states.get(index + 1).map(|next| next.at);
-                for (_, history) in groups
-                    .values_mut()
-                    .filter(|(lanes, _)| !state.is_serving(lanes.last))
+                for (_, history) in
+                    groups.values_mut().filter(|(lanes, _)| !state.is_serving(lanes.last))
                 {
                     history.add(kind, state.at, end);
                 }
@@ -108,14 +102,10 @@ impl Placement {
             history
                 .interruptions
                 .retain(|time| time.end.is_none_or(|end| end > time.start.max(since)));
-            history
-                .interruptions
-                .extend(self.longest_pauses(lanes.group, since));
+            history.interruptions.extend(self.longest_pauses(lanes.group, since));
             history.interruptions.sort();
-            history.can_lose_offsets = self
-                .groups
-                .get(lanes.group)
-                .is_some_and(|id| exposed.contains(id));
+            history.can_lose_offsets =
+                self.groups.get(lanes.group).is_some_and(|id| exposed.contains(id));
             history.is_simulated = self.simulated_since.contains_key(&lanes.group);
             histories.entry(history).or_default().push(lanes);
         }
@@ -135,10 +125,7 @@ impl Placement {
         pauses.sort_by_key(|time| Reverse(time.length()));
         let mut longest = Vec::<InterruptedTime>::new();
         for pause in pauses {
-            if longest
-                .iter()
-                .all(|longer| longer.precedes(pause) || pause.precedes(*longer))
-            {
+            if longest.iter().all(|longer| longer.precedes(pause) || pause.precedes(*longer)) {
                 longest.push(pause);
             }
         }
@@ -162,9 +149,7 @@ impl GroupHistory {
     fn add(&mut self, kind: Interruption, start: Millis, end: Option<Millis>) {
         match self.interruptions.last_mut() {
             Some(last) if (last.kind, last.end) == (kind, Some(start)) => last.end = end,
-            _ => self
-                .interruptions
-                .push(InterruptedTime { start, end, kind }),
+            _ => self.interruptions.push(InterruptedTime { start, end, kind }),
         }
     }
 

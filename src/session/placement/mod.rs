@@ -98,10 +98,7 @@ impl Placement {
     /// The indexes of the states that these actions lead to.
     #[must_use]
     pub fn states_of(&self, actions: Range<usize>) -> Range<usize> {
-        let first = |action| {
-            self.states
-                .partition_point(|state| state.action < Some(action))
-        };
+        let first = |action| self.states.partition_point(|state| state.action < Some(action));
         first(actions.start)..first(actions.end)
     }
 
@@ -125,17 +122,10 @@ impl Placement {
     pub fn most_hosted(&self, states: Range<usize>) -> usize {
         let before = self.states.get(states.start.saturating_sub(1));
         let mut counts = before.map(|state| state.counts.clone()).unwrap_or_default();
-        let changes = self
-            .states
-            .get(states)
-            .into_iter()
-            .flatten()
-            .flat_map(|state| &state.changes);
+        let changes =
+            self.states.get(states).into_iter().flatten().flat_map(|state| &state.changes);
         for lane in changes.filter_map(|change| change.to) {
-            counts
-                .get_mut(lane)
-                .into_iter()
-                .for_each(|count| *count += 1);
+            counts.get_mut(lane).into_iter().for_each(|count| *count += 1);
         }
         counts.into_iter().max().unwrap_or_default()
     }
@@ -144,10 +134,7 @@ impl Placement {
     /// A pause that has yet to begin stays with no length, so that its move does not look harmless.
     #[must_use]
     pub fn until(&self, frames: u32, end: Millis) -> Self {
-        let states = self
-            .states
-            .iter()
-            .take_while(|state| state.frames <= frames);
+        let states = self.states.iter().take_while(|state| state.frames <= frames);
         let count = states.clone().count();
         let pauses = self
             .pauses
@@ -195,7 +182,6 @@ impl PlacementState {
     /// Whether a lane has a running broker.
     #[must_use]
     pub fn is_serving(&self, lane: usize) -> bool {
-        self.health_of(lane)
-            .is_some_and(|health| health != Health::Dead)
+        self.health_of(lane).is_some_and(|health| health != Health::Dead)
     }
 }

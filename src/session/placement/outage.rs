@@ -34,19 +34,12 @@ impl Placement {
         for lane in 0..=self.unplaced_lane() {
             let is_out = |state: &PlacementState| state.count(lane) > 0 && !state.is_serving(lane);
             let mut start = 0;
-            for run in self
-                .states
-                .chunk_by(|one, next| is_out(one) == is_out(next))
-            {
+            for run in self.states.chunk_by(|one, next| is_out(one) == is_out(next)) {
                 let states = start..start + run.len();
                 start = states.end;
                 if let Some(first) = run.first().filter(|first| is_out(first)) {
                     let end = self.states.get(states.end).map_or(self.end, |next| next.at);
-                    outages.push(Outage {
-                        lane,
-                        states,
-                        time: first.at..end.max(first.at),
-                    });
+                    outages.push(Outage { lane, states, time: first.at..end.max(first.at) });
                 }
             }
         }
@@ -70,10 +63,7 @@ impl Placement {
                 finish(starts.earliest(previous, *lane), index);
             }
             for lane in (0..=self.unplaced_lane()).filter(|lane| !state.is_serving(*lane)) {
-                down.entry(lane).or_insert(Starts {
-                    initial: index,
-                    arrived: BTreeMap::new(),
-                });
+                down.entry(lane).or_insert(Starts { initial: index, arrived: BTreeMap::new() });
             }
             for change in &state.changes {
                 let left = change.from.and_then(|lane| down.get_mut(&lane));
@@ -96,12 +86,7 @@ impl Placement {
 
     /// The times in which groups wait while no broker runs.
     pub fn times_without_broker(&self) -> impl Iterator<Item = Range<Millis>> {
-        let ends = self
-            .states
-            .iter()
-            .skip(1)
-            .map(|next| next.at)
-            .chain([self.end]);
+        let ends = self.states.iter().skip(1).map(|next| next.at).chain([self.end]);
         let times = self
             .states
             .iter()
@@ -156,9 +141,7 @@ mod tests {
 
     #[test]
     fn only_the_groups_of_a_killed_broker_have_its_outage() {
-        let job = Session::example()
-            .unwrap()
-            .edit(&Edit::Kill("kaas-1".into()));
+        let job = Session::example().unwrap().edit(&Edit::Kill("kaas-1".into()));
         let session = job.unwrap().finish().unwrap();
         let placement = session.primary().placement();
         let longest = placement.longest_outage(0..placement.states.len());

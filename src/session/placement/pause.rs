@@ -38,10 +38,8 @@ impl Placement {
         for (id, history) in run.histories() {
             if let Some((group, since)) = self.index_of(id).zip(history.first_assignment()) {
                 let pauses = history.pauses();
-                self.simulated_since.insert(
-                    group,
-                    pauses.first().map_or(since, |first| since.min(first.start)),
-                );
+                self.simulated_since
+                    .insert(group, pauses.first().map_or(since, |first| since.min(first.start)));
                 Arc::make_mut(&mut self.partition_pauses).insert(group, partition_pauses(history));
                 groups.insert(group, pauses);
             }
@@ -63,9 +61,8 @@ impl Placement {
             commands.extend(commanded.map(|group| (group, frame.at, position)));
         }
         let mut pauses = Vec::new();
-        for ((group, arrivals), times) in arrivals
-            .iter()
-            .filter_map(|entry| Some((entry, groups.get(entry.0)?)))
+        for ((group, arrivals), times) in
+            arrivals.iter().filter_map(|entry| Some((entry, groups.get(entry.0)?)))
         {
             let ends = arrivals.iter().skip(1).map(|(_, state, _)| state.at);
             for ((index, state, change), end) in arrivals.iter().zip(ends.chain([self.end])) {
@@ -73,9 +70,8 @@ impl Placement {
                 let later = times.iter().skip_while(|time| time.end <= state.at);
                 for (nth, time) in later.take_while(|time| time.start < end).enumerate() {
                     let mut between = commands.range((*group, state.at, state.frames + 1)..);
-                    let is_commanded = between
-                        .next()
-                        .is_some_and(|next| (next.0, next.1) <= (*group, time.start));
+                    let is_commanded =
+                        between.next().is_some_and(|next| (next.0, next.1) <= (*group, time.start));
                     let is_prompt = (state.at..state.at + NOTICE_MS_MAX).contains(&time.start);
                     pauses.push(Pause {
                         group: *group,
@@ -101,11 +97,7 @@ fn partition_pauses(history: &Ownership) -> BTreeSet<InterruptedTime> {
         .map(|(time, is_stalled)| InterruptedTime {
             start: time.start,
             end: (time.end < Millis::MAX).then_some(time.end),
-            kind: if is_stalled {
-                Interruption::NotPolled
-            } else {
-                Interruption::NoConsumer
-            },
+            kind: if is_stalled { Interruption::NotPolled } else { Interruption::NoConsumer },
         })
         .collect()
 }

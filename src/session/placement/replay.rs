@@ -57,20 +57,15 @@ impl Placement {
         let (mut assignments, mut action) =
             (playback.assignments().iter().skip(1).peekable(), None);
         for (position, frame) in (1..).zip(playback.frames()) {
-            action = frame
-                .step
-                .and_then(|step| run.action_of_step(step))
-                .or(action);
+            action = frame.step.and_then(|step| run.action_of_step(step)).or(action);
             let mut effect = Effect::default();
             let events = playback.events_of(position - 1);
             for event in events {
                 replay.apply(event, position, &mut effect);
             }
             if let Some(change) = assignments.next_if(|change| change.frames <= position) {
-                if let Some(file) = change
-                    .file
-                    .as_ref()
-                    .filter(|_| events.iter().any(is_manual_write))
+                if let Some(file) =
+                    change.file.as_ref().filter(|_| events.iter().any(is_manual_write))
                 {
                     let is_edit =
                         action.is_some_and(|action| run.projection.manual_writes.contains(&action));
@@ -106,10 +101,7 @@ impl<'r> Replay<'r> {
         let (routing, processes) = match start.system() {
             System::Kaas(cluster) => {
                 let processes = brokers.iter().map(|id| cluster.process(id));
-                (
-                    Routing::Assignment(cluster.in_force().cloned()),
-                    Vec::from_iter(processes),
-                )
+                (Routing::Assignment(cluster.in_force().cloned()), Vec::from_iter(processes))
             }
             System::Kafka(cluster) => {
                 let partitions = groups.iter().map(|id| cluster.partition(id));
@@ -137,12 +129,7 @@ impl<'r> Replay<'r> {
             origins: BTreeMap::new(),
             doubtful: BTreeSet::new(),
             unknown: BTreeMap::new(),
-            placement: Placement {
-                brokers,
-                groups,
-                end: playback.end(),
-                ..Placement::default()
-            },
+            placement: Placement { brokers, groups, end: playback.end(), ..Placement::default() },
         }
     }
 
@@ -182,10 +169,7 @@ impl<'r> Replay<'r> {
     }
 
     fn end_unknown(&mut self, group: usize, position: u32) {
-        if let Some((since, id)) = self
-            .unknown
-            .remove(&group)
-            .zip(self.placement.groups.get(group))
+        if let Some((since, id)) = self.unknown.remove(&group).zip(self.placement.groups.get(group))
         {
             self.placement.unknown.push((id.clone(), since..position));
         }
@@ -223,17 +207,9 @@ impl<'r> Replay<'r> {
         if !effect.casts_doubt || self.doubtful.is_empty() {
             return;
         }
-        let known = self
-            .playback
-            .frame_state(position, None)
-            .cluster()
-            .all_groups();
+        let known = self.playback.frame_state(position, None).cluster().all_groups();
         for group in self.doubtful.clone() {
-            let exists = self
-                .placement
-                .groups
-                .get(group)
-                .is_some_and(|id| known.contains(id));
+            let exists = self.placement.groups.get(group).is_some_and(|id| known.contains(id));
             if !exists && self.exists.get(group) == Some(&true) {
                 self.doubtful.remove(&group);
             }
@@ -249,11 +225,8 @@ impl<'r> Replay<'r> {
     }
 
     fn lane_of(&self, group: usize, health: &[Option<Health>]) -> Option<usize> {
-        let id = self
-            .placement
-            .groups
-            .get(group)
-            .filter(|_| self.exists.get(group) == Some(&true))?;
+        let id =
+            self.placement.groups.get(group).filter(|_| self.exists.get(group) == Some(&true))?;
         let coordinator = match &self.routing {
             Routing::Assignment(view) => view.as_ref().and_then(|view| view.coordinator(id)),
             Routing::Leaders(partitions, leaders) => {
@@ -272,9 +245,7 @@ impl<'r> Replay<'r> {
         // A broker that is only listed still has its groups routed to it.
         let listed = |id: &str| view.and_then(|view| view.health(id)).map(|_| Health::Dead);
         let brokers = self.placement.brokers.iter().zip(&self.processes);
-        state.health = brokers
-            .map(|(id, process)| process.or_else(|| listed(id)))
-            .collect();
+        state.health = brokers.map(|(id, process)| process.or_else(|| listed(id))).collect();
         let last = self.placement.states.last();
         state.counts = last.map_or_else(|| vec![0; unplaced + 1], |last| last.counts.clone());
         for group in groups {
@@ -310,10 +281,7 @@ impl<'r> Replay<'r> {
                 if (last.at, last.action, &last.health)
                     == (state.at, state.action, &state.health)
                     && only_adds(&state)
-                    && last
-                        .changes
-                        .last()
-                        .is_some_and(|change| change.from.is_none())
+                    && last.changes.last().is_some_and(|change| change.from.is_none())
                     && last.moves == 0 =>
             {
                 last.changes.append(&mut state.changes);

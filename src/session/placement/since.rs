@@ -19,28 +19,18 @@ impl Placement {
             changes: lanes
                 .into_iter()
                 .filter(|(_, lane)| lane.is_some())
-                .map(|(group, to)| LaneChange {
-                    group,
-                    from: None,
-                    to,
-                })
+                .map(|(group, to)| LaneChange { group, from: None, to })
                 .collect(),
             ..earlier.last().cloned().unwrap_or_default()
         };
         let shifted = |at: Millis| at.saturating_sub(start);
-        let later = later.iter().map(|state| PlacementState {
-            at: shifted(state.at),
-            ..state.clone()
+        let later =
+            later.iter().map(|state| PlacementState { at: shifted(state.at), ..state.clone() });
+        let pauses = self.pauses.iter().filter(|pause| pause.time.end > start).map(|pause| Pause {
+            state: (pause.state + 1).saturating_sub(earlier.len()),
+            time: shifted(pause.time.start)..shifted(pause.time.end),
+            ..*pause
         });
-        let pauses = self
-            .pauses
-            .iter()
-            .filter(|pause| pause.time.end > start)
-            .map(|pause| Pause {
-                state: (pause.state + 1).saturating_sub(earlier.len()),
-                time: shifted(pause.time.start)..shifted(pause.time.end),
-                ..*pause
-            });
         Self {
             brokers: self.brokers.clone(),
             groups: self.groups.clone(),

@@ -15,10 +15,7 @@ impl Comparison {
     /// The pictures as tables, and all rows. The conclusion is a heading of this level.
     #[must_use]
     pub fn markdown(&self, level: usize, pictures: &[Picture], locale: Locale) -> String {
-        let title = self
-            .conclusion
-            .iter()
-            .map(|own| Block::title(own.text_in(locale), None));
+        let title = self.conclusion.iter().map(|own| Block::title(own.text_in(locale), None));
         orrery_model::base::markdown::text(
             title.chain(self.blocks(pictures, Layout::whole(locale))),
             level,
@@ -30,19 +27,13 @@ impl Comparison {
     pub fn blocks(&self, pictures: &[Picture], layout: Layout) -> Vec<Block> {
         let text = |message: &Message| message.text_in(layout.locale);
         let mut blocks = vec![Block::line(text(&self.scope), None)];
-        let changes = self.changes.iter().map(|change| {
-            format!(
-                "{} ({}={})",
-                text(&change.name()),
-                change.rule,
-                change.value
-            )
-        });
+        let changes = self
+            .changes
+            .iter()
+            .map(|change| format!("{} ({}={})", text(&change.name()), change.rule, change.value));
         blocks.extend((!self.changes.is_empty()).then(|| Block::items(changes)));
         blocks.extend(apart(
-            self.remarks
-                .iter()
-                .map(|remark| Block::line(text(remark), Style::Warning)),
+            self.remarks.iter().map(|remark| Block::line(text(remark), Style::Warning)),
         ));
         let differences = self.differences.iter().map(|own| {
             layout.line(
@@ -57,24 +48,16 @@ impl Comparison {
         blocks.extend(layout.section(keys::REVIEW_DIFFERENCES, differences));
         blocks.extend(pictures.iter().flat_map(|picture| picture.blocks(layout)));
         if layout.all {
-            blocks.extend(
-                self.event_blocks(layout)
-                    .into_iter()
-                    .chain(self.guarantee_blocks(layout)),
-            );
+            blocks
+                .extend(self.event_blocks(layout).into_iter().chain(self.guarantee_blocks(layout)));
         }
-        blocks.extend(
-            layout.section(
-                keys::REVIEW_UPGRADE,
-                self.upgrade
-                    .iter()
-                    .map(|(_, own)| Block::line(text(own), None)),
-            ),
-        );
         blocks.extend(layout.section(
-            keys::REVIEW_LIMITS,
-            [Block::items(self.limits.iter().map(text))],
+            keys::REVIEW_UPGRADE,
+            self.upgrade.iter().map(|(_, own)| Block::line(text(own), None)),
         ));
+        blocks.extend(
+            layout.section(keys::REVIEW_LIMITS, [Block::items(self.limits.iter().map(text))]),
+        );
         blocks
     }
 
@@ -106,54 +89,25 @@ impl Comparison {
                 ]);
             }
         }
-        let table = Block::table(
-            layout
-                .columns(&names, &[])
-                .into_iter()
-                .chain([String::new()]),
-            rows,
-        );
-        let legend = self
-            .legend
-            .iter()
-            .map(|legend| Block::line(text(legend), Style::Dim));
-        [
-            layout.section(keys::REVIEW_EVENTS, [table]),
-            apart(problems),
-            apart(legend),
-        ]
-        .concat()
+        let table =
+            Block::table(layout.columns(&names, &[]).into_iter().chain([String::new()]), rows);
+        let legend = self.legend.iter().map(|legend| Block::line(text(legend), Style::Dim));
+        [layout.section(keys::REVIEW_EVENTS, [table]), apart(problems), apart(legend)].concat()
     }
 
     fn guarantee_blocks(&self, layout: Layout) -> Vec<Block> {
         let text = |message: &Message| message.text_in(layout.locale);
-        let names = [
-            keys::REVIEW_COLUMN_KAAS,
-            keys::REVIEW_COLUMN_DESIGN,
-            keys::REVIEW_COLUMN_GUARANTEE,
-        ];
+        let names =
+            [keys::REVIEW_COLUMN_KAAS, keys::REVIEW_COLUMN_DESIGN, keys::REVIEW_COLUMN_GUARANTEE];
         let rows = self.guarantees.iter().map(|row| {
             let ([verdict, _], [kaas, own]) = (&row.verdicts, &row.states);
-            vec![
-                text(kaas),
-                judged(own, &row.cause, layout),
-                text(&verdict.sentence),
-            ]
+            vec![text(kaas), judged(own, &row.cause, layout), text(&verdict.sentence)]
         });
-        let mut blocks = layout.section(
-            keys::REVIEW_GUARANTEES,
-            [Block::table(layout.columns(&names, &[]), rows)],
-        );
-        blocks.extend(apart(
-            self.searched
-                .iter()
-                .map(|own| Block::line(text(own), Style::Dim)),
-        ));
-        for [_, own] in self
-            .guarantees
-            .iter()
-            .map(|row| &row.verdicts)
-            .filter(|[_, own]| !own.steps.is_empty())
+        let mut blocks = layout
+            .section(keys::REVIEW_GUARANTEES, [Block::table(layout.columns(&names, &[]), rows)]);
+        blocks.extend(apart(self.searched.iter().map(|own| Block::line(text(own), Style::Dim))));
+        for [_, own] in
+            self.guarantees.iter().map(|row| &row.verdicts).filter(|[_, own]| !own.steps.is_empty())
         {
             let name =
                 Message::new(keys::EXPLORE_VIOLATED).with("invariant", vec![own.sentence.clone()]);
@@ -167,13 +121,8 @@ impl Comparison {
 }
 
 fn judged(verdict: &Message, cause: &Option<Message>, layout: Layout) -> String {
-    Vec::from_iter(
-        [verdict]
-            .into_iter()
-            .chain(cause)
-            .map(|one| one.text_in(layout.locale)),
-    )
-    .join(" ")
+    Vec::from_iter([verdict].into_iter().chain(cause).map(|one| one.text_in(layout.locale)))
+        .join(" ")
 }
 
 fn shown_columns(table: &Table, all: bool) -> impl Iterator<Item = usize> + Clone {
@@ -217,11 +166,10 @@ impl Picture {
                 let runs = columns
                     .clone()
                     .map(|own| own.real_runs().as_ref().map_or("–".to_owned(), text));
-                let rows = Situation::ALL.map(situation).into_iter().chain(
-                    table
-                        .has_real_runs()
-                        .then(|| row(text(&real), runs.collect())),
-                );
+                let rows = Situation::ALL
+                    .map(situation)
+                    .into_iter()
+                    .chain(table.has_real_runs().then(|| row(text(&real), runs.collect())));
                 let names = indexes.map(|index| text(&table.heading(index)));
                 (
                     text(&keys::REVIEW_STORED_OFFSETS.into()),
@@ -254,18 +202,9 @@ impl Picture {
                     row(format!("{}. {}", index + 1, text(sentence)), cells(&told))
                 };
                 let result = row(String::new(), cells(&|run| text(&run.result)));
-                let rows = sequence
-                    .sentences
-                    .iter()
-                    .enumerate()
-                    .map(event)
-                    .chain([result]);
+                let rows = sequence.sentences.iter().enumerate().map(event).chain([result]);
                 let names = cells(&|run| text(&design_name(run.design)));
-                (
-                    text(title),
-                    row(text(&keys::REVIEW_COLUMN_EVENT.into()), names),
-                    rows.collect(),
-                )
+                (text(title), row(text(&keys::REVIEW_COLUMN_EVENT.into()), names), rows.collect())
             }
             Self::Shares(shares) => {
                 let cell = |own: &Distribution| {
@@ -273,17 +212,11 @@ impl Picture {
                         .bars
                         .iter()
                         .map(|bar| format!("{}: {}", shown(&bar.broker), text(&bar.label)));
-                    let note = own
-                        .notes
-                        .iter()
-                        .map(|(note, _)| format!(" ({})", text(note)));
+                    let note = own.notes.iter().map(|(note, _)| format!(" ({})", text(note)));
                     Vec::from_iter(bars).join(", ") + &String::from_iter(note)
                 };
                 let stage = |(index, name): (usize, &Message)| {
-                    let cells = shares
-                        .designs
-                        .iter()
-                        .filter_map(|(_, stages)| stages.get(index));
+                    let cells = shares.designs.iter().filter_map(|(_, stages)| stages.get(index));
                     row(text(name), cells.map(cell).collect())
                 };
                 let names = shares.designs.iter().map(|(name, _)| text(name));

@@ -128,20 +128,14 @@ impl Facts<'_> {
         let others = [
             (own > 0 || generated > Some(0), Topic::Upgrade, Side::Worse),
             (proposals.reads_more(), Topic::ExtraReads, Side::Unknown),
-            (
-                proposals.commit_check == CommitCheck::Member,
-                Topic::RefusedCommits,
-                Side::Unknown,
-            ),
+            (proposals.commit_check == CommitCheck::Member, Topic::RefusedCommits, Side::Unknown),
         ];
         let others = others
             .into_iter()
             .filter_map(|(applies, topic, side)| applies.then_some((topic, side)));
         let guarantees = self.guarantees.iter().filter_map(|both| {
             let side = side(both.trend()).or((both.broken() == [true; 2]).then_some(Side::Same))?;
-            both.situation()
-                .is_none()
-                .then_some((Topic::Guarantee(both.id()), side))
+            both.situation().is_none().then_some((Topic::Guarantee(both.id()), side))
         });
         let mut all = self.of_offsets();
         all.extend(guarantees.chain(others).chain(self.of_events()));
@@ -160,9 +154,7 @@ impl Facts<'_> {
     pub(super) fn shares(&self, entry: Entry, whole: &Self) -> bool {
         match entry {
             (Topic::Cost(measure, event), own) => {
-                self.pair(event, measure)
-                    .and_then(|pair| side(pair.trend()))
-                    == Some(own)
+                self.pair(event, measure).and_then(|pair| side(pair.trend())) == Some(own)
             }
             (Topic::Offsets(situation), _) => {
                 self.exposures(situation) == whole.exposures(situation)
@@ -180,29 +172,23 @@ impl Facts<'_> {
             return vec![(Topic::AllOffsets, Side::Same)];
         }
         let sides =
-            Situation::ALL
-                .into_iter()
-                .zip(exposures)
-                .filter_map(|(situation, [kaas, own])| {
-                    let side = match own.cmp(&kaas) {
-                        Ordering::Less => Side::Better,
-                        Ordering::Greater => Side::Worse,
-                        Ordering::Equal if own == Exposure::Never => return None,
-                        Ordering::Equal => Side::Same,
-                    };
-                    Some((Topic::Offsets(situation), side))
-                });
+            Situation::ALL.into_iter().zip(exposures).filter_map(|(situation, [kaas, own])| {
+                let side = match own.cmp(&kaas) {
+                    Ordering::Less => Side::Better,
+                    Ordering::Greater => Side::Worse,
+                    Ordering::Equal if own == Exposure::Never => return None,
+                    Ordering::Equal => Side::Same,
+                };
+                Some((Topic::Offsets(situation), side))
+            });
         sides.collect()
     }
 
     /// For kaas, and then for the design. A loss that only the search finds counts in full.
     fn exposures(&self, situation: Situation) -> [Exposure; 2] {
         let is_own = |both: &&Verdicts<'_>| both.situation() == Some(situation);
-        let [kaas_breaks, own_breaks] = self
-            .guarantees
-            .iter()
-            .find(is_own)
-            .map_or([true; 2], |both| both.broken());
+        let [kaas_breaks, own_breaks] =
+            self.guarantees.iter().find(is_own).map_or([true; 2], |both| both.broken());
         let exposure = |column: Option<&Column>, is_broken: bool| match column
             .and_then(|own| own.outcome(situation))
         {
@@ -217,8 +203,7 @@ impl Facts<'_> {
     /// The worst measure comes first. A cost that follows from the situations or from another cost is left out.
     fn of_events(&self) -> Vec<Entry> {
         let has_trend = |event, measure, trend| {
-            self.pair(event, measure)
-                .is_some_and(|pair| pair.trend() == trend)
+            self.pair(event, measure).is_some_and(|pair| pair.trend() == trend)
         };
         let follows = |event, measure, trend| match measure {
             Metric::OffsetsAtRisk | Metric::OffsetsAtRiskWithAssign => {
@@ -229,18 +214,15 @@ impl Facts<'_> {
             }
             _ => false,
         };
-        let differing = self
-            .pairs
-            .iter()
-            .filter(|pair| !follows(pair.event, pair.measure, pair.trend()));
+        let differing =
+            self.pairs.iter().filter(|pair| !follows(pair.event, pair.measure, pair.trend()));
         let mut all = Vec::from_iter(
             differing.filter_map(|pair| Some((pair.measure, side(pair.trend())?, pair.event))),
         );
         all.sort_by_key(|(measure, side, _)| (*measure, *side == Side::Better));
         all.dedup_by_key(|(measure, side, _)| (*measure, *side));
         Vec::from_iter(
-            all.into_iter()
-                .map(|(measure, side, event)| (Topic::Cost(measure, event), side)),
+            all.into_iter().map(|(measure, side, event)| (Topic::Cost(measure, event), side)),
         )
     }
 }

@@ -52,12 +52,7 @@ impl Comparison {
         }
         for row in &self.guarantees {
             let [verdict, _] = &row.verdicts;
-            add(
-                keys::REVIEW_GUARANTEES,
-                &verdict.sentence,
-                None,
-                row.states.each_ref(),
-            );
+            add(keys::REVIEW_GUARANTEES, &verdict.sentence, None, row.states.each_ref());
         }
         entries
     }
@@ -91,10 +86,7 @@ impl Shares {
         let (table, mut entries) = (Vec::from_iter(table.map(text)).join(" · "), Vec::new());
         for (variant, (_, stages)) in variants.iter().zip(&self.designs) {
             for (name, stage) in self.stages.iter().zip(stages) {
-                let bars = stage
-                    .bars
-                    .iter()
-                    .map(|bar| (shown(&bar.broker), &bar.label));
+                let bars = stage.bars.iter().map(|bar| (shown(&bar.broker), &bar.label));
                 let notes = stage.notes.iter().map(|(note, _)| (String::new(), note));
                 entries.extend(bars.chain(notes).map(|(item, value)| Entry {
                     table: table.clone(),

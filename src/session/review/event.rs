@@ -38,13 +38,8 @@ pub enum Event {
 }
 
 impl Event {
-    pub const ALL: [Self; 5] = [
-        Self::Crash,
-        Self::SecondCrash,
-        Self::RollingRestart,
-        Self::AddBroker,
-        Self::RemoveBroker,
-    ];
+    pub const ALL: [Self; 5] =
+        [Self::Crash, Self::SecondCrash, Self::RollingRestart, Self::AddBroker, Self::RemoveBroker];
 
     /// The event that causes a situation. The others need a transaction, or a broker that lags.
     #[must_use]
@@ -73,9 +68,7 @@ impl Script {
     /// `cluster` is under kaas' own design.
     pub(super) fn of(event: Event, cluster: &Session) -> Result<Self, SessionError> {
         let scene = cluster.primary().scene();
-        let busiest = scene
-            .busiest_broker()
-            .and_then(|index| scene.brokers.get(index));
+        let busiest = scene.busiest_broker().and_then(|index| scene.brokers.get(index));
         let broker = match event {
             Event::AddBroker => cluster.next_broker_ids().next().map(Arc::from),
             Event::RemoveBroker => cluster.brokers().pop(),
@@ -97,18 +90,9 @@ impl Script {
             Event::AddBroker => vec![action(Edit::AddBroker(None))?],
             Event::RemoveBroker => vec![action(Edit::RemoveBroker(broker.clone()))?],
         };
-        let actions = Vec::from_iter(
-            actions
-                .iter()
-                .map(|action| watched(action.at, &action.steps)),
-        );
-        Ok(Self {
-            event,
-            broker,
-            actions,
-            end: at,
-            is_paced: false,
-        })
+        let actions =
+            Vec::from_iter(actions.iter().map(|action| watched(action.at, &action.steps)));
+        Ok(Self { event, broker, actions, end: at, is_paced: false })
     }
 
     /// The event and each crash come just after a liveness check, so that they wait for the design's whole interval.
@@ -123,25 +107,16 @@ impl Script {
                 delay += design.slower_by_ms();
             }
             if index == 0 || matches!(action.kind, ActionKind::Kill(_)) {
-                let check = (action.at + delay)
-                    .saturating_sub(1)
-                    .next_multiple_of(interval);
+                let check = (action.at + delay).saturating_sub(1).next_multiple_of(interval);
                 delay = check + 1 - action.at;
             }
             Action::new(action.at + delay, &action.steps, true)
         });
-        Self {
-            actions: actions.collect(),
-            is_paced: true,
-            ..self.clone()
-        }
+        Self { actions: actions.collect(), is_paced: true, ..self.clone() }
     }
 
     pub(super) fn followed_by(&self, at: Millis, steps: &[Json], end: Millis) -> Self {
-        let mut longer = Self {
-            end,
-            ..self.clone()
-        };
+        let mut longer = Self { end, ..self.clone() };
         longer.actions.push(watched(at, steps));
         longer
     }
@@ -153,11 +128,7 @@ impl Script {
     /// The same event as the changes of a plan, and how many of its last steps count.
     pub(super) fn planned(&self) -> (Vec<plan::Change>, usize) {
         let broker = || self.broker.to_string();
-        let restart = |restart, how| plan::Change::Restart {
-            restart,
-            how,
-            batch: NonZeroU32::MIN,
-        };
+        let restart = |restart, how| plan::Change::Restart { restart, how, batch: NonZeroU32::MIN };
         let crash = plan::Change::Down { down: broker() };
         match self.event {
             Event::Crash => (vec![crash], 1),
@@ -176,9 +147,7 @@ impl Script {
 
     /// Simulates it after all actions of a session.
     pub(super) fn after(&self, cluster: &Session) -> Result<Job, SessionError> {
-        let change = self
-            .paced(cluster.timed_design())
-            .insertion(cluster.actions().len());
+        let change = self.paced(cluster.timed_design()).insertion(cluster.actions().len());
         cluster.replay(vec![change], self.end, Systems::Kaas, cluster)
     }
 
@@ -210,10 +179,7 @@ pub(super) struct Subject {
 impl Subject {
     pub(super) fn of(session: &Session) -> Self {
         let is_trial = |action: &Arc<Action>| {
-            let is_watched = action
-                .steps
-                .iter()
-                .any(|step| text_of(step, "note") == Some(WATCHED));
+            let is_watched = action.steps.iter().any(|step| text_of(step, "note") == Some(WATCHED));
             let is_failure = matches!(
                 action.kind,
                 ActionKind::Kill(_)
@@ -224,14 +190,8 @@ impl Subject {
             );
             is_watched || is_failure
         };
-        let last = session
-            .actions()
-            .iter()
-            .rposition(|action| !is_trial(action));
-        Self {
-            session: session.clone(),
-            actions: last.map_or(0, |index| index + 1),
-        }
+        let last = session.actions().iter().rposition(|action| !is_trial(action));
+        Self { session: session.clone(), actions: last.map_or(0, |index| index + 1) }
     }
 
     pub(super) fn session(&self) -> &Session {
@@ -255,10 +215,7 @@ impl Subject {
     /// The changes that leave only the cluster, with its periodic tasks running.
     fn removals(&self) -> Result<Vec<Change>, SessionError> {
         let trials = self.actions..self.session.actions().len();
-        let remove = |index| Change::Replace {
-            index,
-            actions: Vec::new(),
-        };
+        let remove = |index| Change::Replace { index, actions: Vec::new() };
         let mut changes = Vec::from_iter(trials.rev().map(remove));
         let mut modes = self.kept().iter().filter_map(|action| match action.kind {
             ActionKind::SetManual(is_manual) => Some(is_manual),
@@ -267,19 +224,13 @@ impl Subject {
         if modes.next_back() == Some(true) {
             let steps = self.session.expand(&Edit::SetManual(false))?;
             let actions = vec![Action::new(self.end(), &steps, true)];
-            changes.push(Change::Insert {
-                index: self.actions,
-                actions,
-            });
+            changes.push(Change::Insert { index: self.actions, actions });
         }
         Ok(changes)
     }
 
     fn kept(&self) -> &[Arc<Action>] {
-        self.session
-            .actions()
-            .get(..self.actions)
-            .unwrap_or_default()
+        self.session.actions().get(..self.actions).unwrap_or_default()
     }
 
     /// When the cluster is ready. It does not depend on the design or on the trials.
@@ -296,18 +247,13 @@ impl Session {
     pub fn watch(&self, script: &Script) -> Result<Job, SessionError> {
         let subject = Subject::of(self);
         let mut changes = subject.removals()?;
-        let first = subject.actions
-            + changes
-                .iter()
-                .map(|change| change.actions().len())
-                .sum::<usize>();
+        let first =
+            subject.actions + changes.iter().map(|change| change.actions().len()).sum::<usize>();
         changes.push(script.paced(self.timed_design()).insertion(first));
         let played = match script.event {
             Event::Crash | Event::SecondCrash => first + script.actions.len() - 1,
             _ => first,
         };
-        Ok(self
-            .replay(changes, script.end, Systems::Kaas, self)?
-            .playing(played))
+        Ok(self.replay(changes, script.end, Systems::Kaas, self)?.playing(played))
     }
 }

@@ -145,20 +145,12 @@ impl Review {
             let reports = Question::about(own.design).map(|question| self.searched(question));
             let reports = reports.into_iter().collect::<Option<Vec<_>>>();
             Vec::from_iter(
-                reports
-                    .into_iter()
-                    .flatten()
-                    .flat_map(|searched| &searched.report.verdicts),
+                reports.into_iter().flatten().flat_map(|searched| &searched.report.verdicts),
             )
         });
-        let guarantees = Vec::from_iter(
-            kaas.into_iter()
-                .zip(own)
-                .map(|(kaas, own)| Verdicts([kaas, own])),
-        );
-        let is_played = outcomes
-            .iter()
-            .all(|(_, both)| both.iter().all(Option::is_some));
+        let guarantees =
+            Vec::from_iter(kaas.into_iter().zip(own).map(|(kaas, own)| Verdicts([kaas, own])));
+        let is_played = outcomes.iter().all(|(_, both)| both.iter().all(Option::is_some));
         let is_complete = is_played && !guarantees.is_empty();
         Facts {
             pairs,
@@ -175,11 +167,7 @@ impl Review {
     pub(super) fn count_disputed(&self, design: TimedDesign) -> Option<(u32, Option<u32>)> {
         let stage = self.stage.as_ref()?;
         let kaas = stage.cluster.kaas().ok()?;
-        let own = disputed_groups(
-            kaas.reference()?.assignment(),
-            kaas.group_ids(),
-            design.design,
-        );
+        let own = disputed_groups(kaas.reference()?.assignment(), kaas.group_ids(), design.design);
         let generated = stage.generated.as_ref().map(|start| {
             disputed_groups(
                 &start.assignment,
@@ -203,10 +191,7 @@ fn pair(
     is_reshuffled: bool,
     is_repair: bool,
 ) -> Option<Pair> {
-    let generated = kaas
-        .generated
-        .get(&measure)
-        .zip(design.generated.get(&measure));
+    let generated = kaas.generated.get(&measure).zip(design.generated.get(&measure));
     let own = [*kaas.own.get(&measure)?, *design.own.get(&measure)?];
     let values = |both: [Measured; 2]| both.map(|own| own.value);
     // A risk to the cluster's own groups counts, even if no generated group moves.
@@ -215,9 +200,8 @@ fn pair(
             && values(*counts) == [0, 0]
             && values(own) != [0, 0]
     };
-    let generated = generated
-        .map(|(kaas, design)| [*kaas, *design])
-        .filter(|counts| !is_unseen(counts));
+    let generated =
+        generated.map(|(kaas, design)| [*kaas, *design]).filter(|counts| !is_unseen(counts));
     Some(Pair {
         event,
         measure,
@@ -237,10 +221,7 @@ impl Facts<'_> {
 
     /// The number of guarantees that neither design keeps.
     pub(super) fn broken_in_both(&self) -> usize {
-        self.guarantees
-            .iter()
-            .filter(|both| both.broken() == [true; 2])
-            .count()
+        self.guarantees.iter().filter(|both| both.broken() == [true; 2]).count()
     }
 
     /// Whether any event can lose offsets, in kaas and in the design.

@@ -25,14 +25,8 @@ pub(super) fn generated_ids() -> impl Iterator<Item = Arc<str>> {
 
 /// The brokers of an assignment with the generated groups, which have members and no pins yet.
 pub(super) fn generated_cluster(assignment: &Assignment) -> PlanStart {
-    let unpinned = Assignment {
-        consumer_groups: Vec::new(),
-        ..assignment.clone()
-    };
-    let active = GroupFacts {
-        partitions: 0,
-        last_use: LastUse::Current,
-    };
+    let unpinned = Assignment { consumer_groups: Vec::new(), ..assignment.clone() };
+    let active = GroupFacts { partitions: 0, last_use: LastUse::Current };
     PlanStart {
         groups: generated_ids().map(|id| (id, active)).collect(),
         ..PlanStart::new(unpinned, [])
@@ -56,28 +50,14 @@ pub(super) fn measure(
 ) -> Result<Measures, ModelError> {
     let (changes, counted) = script.planned();
     let play = |committer| {
-        let exposure = Exposure {
-            committer,
-            caches: Caches::Empty,
-            ..Exposure::OF_SNAPSHOT
-        };
+        let exposure = Exposure { committer, caches: Caches::Empty, ..Exposure::OF_SNAPSHOT };
         let mut steps = steps_with_risk(cluster, &changes, design, exposure)?;
         steps.drain(..steps.len().saturating_sub(counted));
         let mut at_risk = BTreeSet::from_iter(steps.iter().flat_map(|step| step.at_risk.clone()));
         // As for the cluster's own groups, a pod that is replaced can leave the broker list meanwhile.
         if script.event == Event::RollingRestart {
-            let brokers = cluster
-                .assignment
-                .brokers
-                .iter()
-                .rev()
-                .map(|row| row.id.clone());
-            at_risk.extend(exposed_by_restart(
-                cluster,
-                brokers.collect(),
-                design,
-                exposure,
-            )?);
+            let brokers = cluster.assignment.brokers.iter().rev().map(|row| row.id.clone());
+            at_risk.extend(exposed_by_restart(cluster, brokers.collect(), design, exposure)?);
         }
         Ok::<_, ModelError>((steps, at_risk.len()))
     };
@@ -95,13 +75,7 @@ pub(super) fn measure(
         at_risk_with_assign: Some(with_assign),
         ..Coordination::default()
     };
-    Ok(measures(
-        &Trace {
-            coordination,
-            ..Trace::default()
-        },
-        &OF_PLACEMENT,
-    ))
+    Ok(measures(&Trace { coordination, ..Trace::default() }, &OF_PLACEMENT))
 }
 
 /// A number of generated groups as a percentage of all.

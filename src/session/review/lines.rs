@@ -37,12 +37,7 @@ pub enum Details {
 
 impl Line {
     fn new(lead: Option<Key>, tone: Tone, text: Option<Message>, details: Details) -> Self {
-        Self {
-            lead: lead.map(Message::new),
-            tone,
-            text,
-            details,
-        }
+        Self { lead: lead.map(Message::new), tone, text, details }
     }
 
     /// The whole line as one text.
@@ -66,25 +61,12 @@ impl Facts<'_> {
         } else {
             keys::REVIEW_LINE_STILL_BROKEN
         };
-        let holds = Line::new(
-            Some(keys::REVIEW_LINE_ALL_HOLD),
-            Tone::Ok,
-            None,
-            Details::Guarantees,
-        );
-        let guarantees = broken
-            .clone()
-            .or_else(|| self.guarantees_line([true; 2], still));
-        let of_offsets = [
-            guarantees.or(Some(holds)),
-            upgrade.clone(),
-            Some(costs.clone()),
-        ];
+        let holds =
+            Line::new(Some(keys::REVIEW_LINE_ALL_HOLD), Tone::Ok, None, Details::Guarantees);
+        let guarantees = broken.clone().or_else(|| self.guarantees_line([true; 2], still));
+        let of_offsets = [guarantees.or(Some(holds)), upgrade.clone(), Some(costs.clone())];
         let of_placement = [broken, upgrade, Some(self.offsets_line()), Some(costs)];
-        [
-            of_offsets.into_iter().flatten().collect(),
-            of_placement.into_iter().flatten().collect(),
-        ]
+        [of_offsets.into_iter().flatten().collect(), of_placement.into_iter().flatten().collect()]
     }
 
     /// The guarantees that kaas and the design break in this way, without those of the table.
@@ -94,12 +76,7 @@ impl Facts<'_> {
             .iter()
             .filter(|both| both.broken() == broken && both.situation().is_none());
         let faults = first_few(faults.map(|both| fault(both.id())).collect())?;
-        Some(Line::new(
-            Some(lead),
-            Tone::Error,
-            Some(faults),
-            Details::Guarantees,
-        ))
+        Some(Line::new(Some(lead), Tone::Error, Some(faults), Details::Guarantees))
     }
 
     fn upgrade_line(&self) -> Option<Line> {
@@ -109,31 +86,19 @@ impl Facts<'_> {
             (own @ 1.., _) => Message::new(keys::REVIEW_LINE_UPGRADE_COUNT).with("count", own),
             _ => return None,
         };
-        Some(Line::new(
-            Some(keys::REVIEW_LINE_UPGRADE),
-            Tone::Error,
-            Some(text),
-            Details::Upgrade,
-        ))
+        Some(Line::new(Some(keys::REVIEW_LINE_UPGRADE), Tone::Error, Some(text), Details::Upgrade))
     }
 
     fn offsets_line(&self) -> Line {
         let (verdict, tone) = self.offsets_verdict();
-        Line {
-            lead: Some(sentence(verdict)),
-            tone,
-            text: None,
-            details: Details::Offsets,
-        }
+        Line { lead: Some(sentence(verdict)), tone, text: None, details: Details::Offsets }
     }
 
     /// A loss if the design has one, and else its gain.
     pub(super) fn offsets_verdict(&self) -> (Message, Tone) {
         let all = self.of_offsets();
         let main = all.iter().min_by_key(|(_, side)| {
-            [Side::Worse, Side::Same, Side::Better]
-                .iter()
-                .position(|own| own == side)
+            [Side::Worse, Side::Same, Side::Better].iter().position(|own| own == side)
         });
         match main.filter(|_| !self.design.is_kaas()) {
             Some(entry @ (_, Side::Better)) => (self.clause(*entry), Tone::Ok),
@@ -165,18 +130,14 @@ impl Facts<'_> {
         let is_cost = |(topic, _): &&Entry| matches!(topic, Topic::Cost(..));
         let (costs, told) = (differences.iter().filter(is_cost), headline(differences));
         let others = |side| {
-            let own = costs
-                .clone()
-                .filter(|entry| entry.1 == side && !told.contains(&Some(**entry)));
+            let own =
+                costs.clone().filter(|entry| entry.1 == side && !told.contains(&Some(**entry)));
             // Each event is named once, with its most important cost.
             let mut events = BTreeSet::new();
             let own = own.filter(|(topic, _)| events.insert(topic.code().1));
             first_few(own.filter_map(|entry| cost_clause(*entry)).collect())
         };
-        let has_pauses = self
-            .pairs
-            .iter()
-            .any(|pair| pair.measure == Metric::LongestPause);
+        let has_pauses = self.pairs.iter().any(|pair| pair.measure == Metric::LongestPause);
         let (lead, tone, text) = match (others(Side::Worse), others(Side::Better)) {
             (Some(worse), _) => (Some(keys::REVIEW_LINE_WORSE), Tone::Error, worse),
             (None, Some(better)) => (Some(keys::REVIEW_LINE_BETTER), Tone::Ok, better),
@@ -189,16 +150,8 @@ impl Facts<'_> {
             }
             (None, None) => (None, Tone::Neutral, keys::REVIEW_LINE_SAME_MOVES.into()),
         };
-        let agreed = self
-            .upgrade_line()
-            .is_none()
-            .then(|| keys::REVIEW_LINE_AGREED.into());
-        Line::new(
-            lead,
-            tone,
-            Some(agreed.into_iter().fold(text, then)),
-            Details::Costs,
-        )
+        let agreed = self.upgrade_line().is_none().then(|| keys::REVIEW_LINE_AGREED.into());
+        Line::new(lead, tone, Some(agreed.into_iter().fold(text, then)), Details::Costs)
     }
 }
 

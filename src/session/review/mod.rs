@@ -67,21 +67,13 @@ const METRICS: [Metric; 13] = [
 type Measures = BTreeMap<Metric, Measured>;
 
 fn measures(trace: &Trace, metrics: &[Metric]) -> Measures {
-    metrics
-        .iter()
-        .filter_map(|metric| Some((*metric, metric.of(trace)?)))
-        .collect()
+    metrics.iter().filter_map(|metric| Some((*metric, metric.of(trace)?))).collect()
 }
 
 /// The deadlines and events that one slice simulates.
 const SLICE: u64 = 2_000;
 /// The default bounds of Verify and `explore`.
-const BOUNDS: Bounds = Bounds {
-    brokers: 3,
-    groups: 2,
-    depth: 6,
-    states: 2_000_000,
-};
+const BOUNDS: Bounds = Bounds { brokers: 3, groups: 2, depth: 6, states: 2_000_000 };
 
 /// The simulations and searches behind a comparison. They run in slices, and each result is kept.
 pub struct Review {
@@ -244,10 +236,7 @@ impl Review {
     /// The number of finished simulations and searches. The results change only with it.
     #[must_use]
     pub fn results(&self) -> usize {
-        self.trials
-            .iter()
-            .map(|trial| 1 + trial.outcomes.len())
-            .sum::<usize>()
+        self.trials.iter().map(|trial| 1 + trial.outcomes.len()).sum::<usize>()
             + self.searches.len()
     }
 
@@ -262,18 +251,14 @@ impl Review {
     #[must_use]
     pub fn script_of_loss(&self, situation: Situation) -> Option<Script> {
         let event = Event::causing(situation)?;
-        let (script, outcome) = self
-            .script(event)
-            .zip(self.outcome(self.design().released(), event))?;
+        let (script, outcome) =
+            self.script(event).zip(self.outcome(self.design().released(), event))?;
         let played = outcome.as_ref().ok()?.played.as_ref()?;
-        let commit = played
-            .headline(None)
-            .and_then(|headline| played.early_commit(&headline, None));
+        let commit =
+            played.headline(None).and_then(|headline| played.early_commit(&headline, None));
         Some(match commit {
             Some((at, Edit::Steps(steps))) => {
-                script
-                    .paced(self.design().released())
-                    .followed_by(at, &steps, played.end())
+                script.paced(self.design().released()).followed_by(at, &steps, played.end())
             }
             _ => script.clone(),
         })
@@ -293,10 +278,8 @@ impl Review {
         let mut pair = vec![self.design().released(), self.design()];
         pair.dedup();
         let changes = self.design().changes();
-        let alone = changes
-            .iter()
-            .map(|change| self.design().only(change))
-            .filter(|_| changes.len() > 1);
+        let alone =
+            changes.iter().map(|change| self.design().only(change)).filter(|_| changes.len() > 1);
         tasks_of(&pair)
             .chain(alone.flat_map(|design| Vec::from_iter(tasks_of(&[design]))))
             .collect()
@@ -331,24 +314,14 @@ impl Review {
     fn start(&self, task: Task) -> Result<Work, SessionError> {
         let job = match task {
             Task::Search(question @ Question(subject, design)) => {
-                return Ok(Work::Search(
-                    question,
-                    Search::new(subject, design, BOUNDS)?,
-                ));
+                return Ok(Work::Search(question, Search::new(subject, design, BOUNDS)?));
             }
             Task::Start(design) => self.subject.under(design)?,
             Task::Play(design, event) => {
-                let script = self
-                    .stage
-                    .as_ref()
-                    .and_then(|stage| stage.scripts.get(&event));
-                let (script, trial) = script
-                    .zip(self.trial(design))
-                    .ok_or(Message::new(keys::SESSION_NO_CHANGE))?;
-                script
-                    .as_ref()
-                    .map_err(Clone::clone)?
-                    .after(&trial.cluster)?
+                let script = self.stage.as_ref().and_then(|stage| stage.scripts.get(&event));
+                let (script, trial) =
+                    script.zip(self.trial(design)).ok_or(Message::new(keys::SESSION_NO_CHANGE))?;
+                script.as_ref().map_err(Clone::clone)?.after(&trial.cluster)?
             }
         };
         Ok(Work::Simulation(Box::new(job)))
@@ -370,10 +343,7 @@ impl Review {
                 });
             }
             Task::Play(design, event) => {
-                let cluster = self
-                    .stage
-                    .as_ref()
-                    .and_then(|stage| stage.generated.as_ref());
+                let cluster = self.stage.as_ref().and_then(|stage| stage.generated.as_ref());
                 let generated = cluster.zip(self.script(event));
                 let generated = generated
                     .map(|(cluster, script)| generated::measure(cluster, script, design.design));
@@ -415,9 +385,7 @@ impl Stage {
         Self {
             cluster: cluster.clone(),
             scripts: Event::ALL.map(script).into(),
-            generated: view
-                .filter(|_| has_few)
-                .map(|view| generated_cluster(view.assignment())),
+            generated: view.filter(|_| has_few).map(|view| generated_cluster(view.assignment())),
         }
     }
 }
@@ -427,8 +395,6 @@ fn tasks_of(designs: &[TimedDesign]) -> impl Iterator<Item = Task> {
     let events = Event::ALL.into_iter();
     let events =
         events.flat_map(|event| designs.iter().map(move |design| Task::Play(*design, event)));
-    let searches = designs
-        .iter()
-        .flat_map(|design| Question::about(design.design));
+    let searches = designs.iter().flat_map(|design| Question::about(design.design));
     starts.chain(events).chain(searches.map(Task::Search))
 }

@@ -29,10 +29,7 @@ impl Picture {
     /// The order of events of a cell of the table.
     #[must_use]
     pub fn of_outcome(outcome: &Outcome) -> Option<Self> {
-        Some(Self::Events(
-            outcome.situation.title(),
-            outcome.sequence().ok()?,
-        ))
+        Some(Self::Events(outcome.situation.title(), outcome.sequence().ok()?))
     }
 
     /// The most ordinary way in which a design loses offsets, with this `loss` if it has one, and its situation.
@@ -61,10 +58,7 @@ impl Session {
         exposed.sort_by_key(|(id, _)| Some(&***id) != followed);
         exposed.into_iter().find_map(|(id, loss)| {
             let group = scene.group(id)?;
-            let (from, to) = group
-                .moved_from
-                .as_deref()
-                .zip(group.coordinator.as_deref())?;
+            let (from, to) = group.moved_from.as_deref().zip(group.coordinator.as_deref())?;
             let (group, brokers) = (shown(id), [from, to].map(shown));
             Some((Names { group, brokers }, *loss))
         })

@@ -73,12 +73,7 @@ enum Stage {
     Removed,
 }
 
-const FAILURES: [Stage; 4] = [
-    Stage::Before,
-    Stage::Down,
-    Stage::Returned,
-    Stage::Restarted,
-];
+const FAILURES: [Stage; 4] = [Stage::Before, Stage::Down, Stage::Returned, Stage::Restarted];
 const SCALING: [Stage; 4] = [Stage::Before, Stage::Down, Stage::Added, Stage::Removed];
 
 /// The steps of the events under one design.
@@ -102,10 +97,7 @@ impl Shares {
     /// The name of the population that is shown.
     #[must_use]
     pub fn population_name(&self) -> Option<&Message> {
-        let found = self
-            .populations
-            .iter()
-            .find(|(own, _)| *own == self.population);
+        let found = self.populations.iter().find(|(own, _)| *own == self.population);
         found.map(|(_, name)| name)
     }
 
@@ -124,9 +116,7 @@ impl Review {
     /// Whether the cluster has been simulated under kaas and under the design.
     #[must_use]
     pub fn has_clusters(&self) -> bool {
-        self.trial(self.design().released())
-            .and(self.trial(self.design()))
-            .is_some()
+        self.trial(self.design().released()).and(self.trial(self.design())).is_some()
     }
 
     /// The shares of the wanted population, or else of the only one. They show scaling if the design changes that most.
@@ -135,24 +125,15 @@ impl Review {
     #[must_use]
     pub fn shares(&self, wanted: Population) -> Option<Shares> {
         let stage = self.stage.as_ref()?;
-        let generated = stage
-            .generated
-            .as_ref()
-            .filter(|_| wanted == Population::Generated);
+        let generated = stage.generated.as_ref().filter(|_| wanted == Population::Generated);
         let mut designs = vec![self.design().released(), self.design()];
         designs.dedup();
         let play = |design: &TimedDesign| {
             let own =
                 || PlanStart::of_simulation(self.trial(*design)?.cluster.primary().simulation());
-            let scripts = Event::ALL
-                .into_iter()
-                .filter(|event| *event != Event::Crash);
+            let scripts = Event::ALL.into_iter().filter(|event| *event != Event::Crash);
             let scripts = scripts.filter_map(|event| self.script(event));
-            Some(Played::of(
-                &generated.cloned().or_else(own)?,
-                scripts,
-                design.design,
-            ))
+            Some(Played::of(&generated.cloned().or_else(own)?, scripts, design.design))
         };
         let played = designs.iter().map(play).collect::<Option<Vec<_>>>()?;
         let (kaas, own) = played.first().zip(played.last())?;
@@ -178,28 +159,18 @@ impl Review {
             )
         };
         let names = [keys::REVIEW_COLUMN_KAAS, keys::REVIEW_COLUMN_DESIGN].map(Message::new);
-        let row = |one: &Played| {
-            stages
-                .iter()
-                .map(|stage| one.distribution(*stage, kaas))
-                .collect()
-        };
+        let row =
+            |one: &Played| stages.iter().map(|stage| one.distribution(*stage, kaas)).collect();
         let own_groups = u64_of(stage.cluster.primary().scene().groups.len());
         let populations = [
             (
                 Population::Generated,
                 Message::new(keys::REVIEW_POPULATION_GENERATED).with("count", GENERATED_GROUPS),
             ),
-            (
-                Population::Own,
-                Message::new(keys::REVIEW_POPULATION_OWN).with("count", own_groups),
-            ),
+            (Population::Own, Message::new(keys::REVIEW_POPULATION_OWN).with("count", own_groups)),
         ];
-        let title = if kaas.groups > COUNTED_MAX {
-            keys::REVIEW_SHARES
-        } else {
-            keys::REVIEW_SHARES_OWN
-        };
+        let title =
+            if kaas.groups > COUNTED_MAX { keys::REVIEW_SHARES } else { keys::REVIEW_SHARES_OWN };
         stages.contains(&Stage::Before).then(|| Shares {
             title: title.into(),
             population: generated.map_or(Population::Own, |_| Population::Generated),
@@ -224,15 +195,9 @@ impl Played {
         let play = |script: &Script| {
             let steps =
                 steps_with_risk(cluster, &script.planned().0, design, Exposure::OF_SNAPSHOT);
-            (
-                script.event,
-                steps.into_iter().flatten().map(|own| own.step).collect(),
-            )
+            (script.event, steps.into_iter().flatten().map(|own| own.step).collect())
         };
-        Self {
-            groups: u64_of(cluster.groups.len()),
-            steps: scripts.map(play).collect(),
-        }
+        Self { groups: u64_of(cluster.groups.len()), steps: scripts.map(play).collect() }
     }
 
     fn steps(&self, stage: Stage) -> &[PlanStep] {
@@ -263,11 +228,7 @@ impl Played {
 
     /// The groups on the busiest broker, with those that scaling moves. It measures how far two designs differ.
     fn extent(&self, stage: Stage) -> u64 {
-        let busiest = self
-            .loads(stage)
-            .iter()
-            .filter_map(|(_, groups, _)| *groups)
-            .max();
+        let busiest = self.loads(stage).iter().filter_map(|(_, groups, _)| *groups).max();
         let is_scaling = matches!(stage, Stage::Added | Stage::Removed);
         busiest.unwrap_or(0) + if is_scaling { self.moves(stage) } else { 0 }
     }
@@ -279,12 +240,7 @@ impl Played {
         };
         let load = |load: &Load| {
             let count = |is_own: &dyn Fn(&Handover) -> bool| {
-                u64_of(
-                    step.moved
-                        .iter()
-                        .filter(|one| is_own(&one.handover))
-                        .count(),
-                )
+                u64_of(step.moved.iter().filter(|one| is_own(&one.handover)).count())
             };
             let (broker, groups) = (Some(&load.broker), u64::from(load.groups()));
             let (came, left) = (
@@ -293,10 +249,9 @@ impl Played {
             );
             let is_crashed = step.brokers.iter().any(|id| **id == *load.broker);
             let (groups, came) = match stage {
-                Stage::Before => (
-                    (load.is_alive || is_crashed).then(|| (groups + left).saturating_sub(came)),
-                    0,
-                ),
+                Stage::Before => {
+                    ((load.is_alive || is_crashed).then(|| (groups + left).saturating_sub(came)), 0)
+                }
                 // A restart has many steps.
                 Stage::Restarted => (load.is_alive.then_some(groups), 0),
                 _ => (load.is_alive.then_some(groups), came),
@@ -341,17 +296,11 @@ impl Played {
             let text = Message::new(keys::REVIEW_STAGE_EMPTY).with("broker", shown(&bar.broker));
             (text, Tone::Error)
         });
-        Distribution {
-            notes: self.note(stage, kaas).into_iter().chain(empty).collect(),
-            bars,
-        }
+        Distribution { notes: self.note(stage, kaas).into_iter().chain(empty).collect(), bars }
     }
 
     fn receivers(&self) -> usize {
-        let moved = self
-            .step(Stage::Down)
-            .into_iter()
-            .flat_map(|step| &step.moved);
+        let moved = self.step(Stage::Down).into_iter().flat_map(|step| &step.moved);
         BTreeSet::from_iter(moved.filter_map(|one| one.handover.to.as_ref())).len()
     }
 
@@ -367,14 +316,7 @@ impl Played {
             Stage::Down if tone == Tone::Neutral => {
                 let text = Message::new(keys::REVIEW_STAGE_RECEIVERS)
                     .with("count", u64_of(self.receivers()));
-                (
-                    text,
-                    if self.receivers() > kaas.receivers() {
-                        Tone::Ok
-                    } else {
-                        tone
-                    },
-                )
+                (text, if self.receivers() > kaas.receivers() { Tone::Ok } else { tone })
             }
             Stage::Returned if moves == 0 => (keys::REVIEW_STAGE_NONE_BACK.into(), Tone::Neutral),
             Stage::Returned if moves == self.moves(Stage::Down) => {

@@ -16,27 +16,16 @@ pub(super) fn disputed_groups(
     groups: &BTreeSet<Arc<str>>,
     design: Rules,
 ) -> u32 {
-    let alive = assignment
-        .brokers
-        .iter()
-        .filter(|row| row.health == Health::Alive);
+    let alive = assignment.brokers.iter().filter(|row| row.health == Health::Alive);
     let mut disputed = BTreeSet::new();
     for down in alive.map(|row| Some(row.id.as_str())).chain([None]) {
         let mut file = assignment.clone();
-        let rows = file
-            .brokers
-            .iter_mut()
-            .filter(|row| Some(row.id.as_str()) == down);
+        let rows = file.brokers.iter_mut().filter(|row| Some(row.id.as_str()) == down);
         rows.for_each(|row| row.health = Health::Dead);
-        file.consumer_groups
-            .retain(|entry| Some(&*entry.broker) != down);
+        file.consumer_groups.retain(|entry| Some(&*entry.broker) != down);
         let file = Arc::new(file);
         let [old, new] = [design.released(), design].map(|design| View::new(file.clone(), &design));
-        disputed.extend(
-            groups
-                .iter()
-                .filter(|id| old.coordinator(id) != new.coordinator(id)),
-        );
+        disputed.extend(groups.iter().filter(|id| old.coordinator(id) != new.coordinator(id)));
     }
     u32_of(disputed.len())
 }

@@ -32,13 +32,11 @@ impl Difference {
     /// The sentence with its cause.
     #[must_use]
     pub fn with_cause(&self) -> Message {
-        self.cause
-            .iter()
-            .fold(self.sentence.clone(), |text, cause| {
-                Message::new(keys::REVIEW_WITH_CAUSE)
-                    .with("sentence", vec![text])
-                    .with("cause", vec![cause.clone()])
-            })
+        self.cause.iter().fold(self.sentence.clone(), |text, cause| {
+            Message::new(keys::REVIEW_WITH_CAUSE)
+                .with("sentence", vec![text])
+                .with("cause", vec![cause.clone()])
+        })
     }
 }
 
@@ -71,9 +69,8 @@ impl Facts<'_> {
         match (entry, self.clause(entry)) {
             ((Topic::Guarantee(id), side), _) => {
                 let mut verdicts = self.guarantees.iter().map(|Verdicts([kaas, _])| kaas);
-                let guarantee = verdicts
-                    .find(|own| own.invariant == id)
-                    .map(|own| own.sentence.clone());
+                let guarantee =
+                    verdicts.find(|own| own.invariant == id).map(|own| own.sentence.clone());
                 let key = match side {
                     Side::Better => keys::REVIEW_NEWLY_KEPT,
                     Side::Worse => keys::REVIEW_NEWLY_BROKEN,
@@ -159,11 +156,7 @@ pub(super) fn cost_clause(entry: Entry) -> Option<Message> {
 
 /// `start` names the event.
 fn cost(start: Message, event: Event, measure: Metric, side: Side) -> Message {
-    let key = if side == Side::Better {
-        keys::REVIEW_GAIN
-    } else {
-        keys::REVIEW_LOSS
-    };
+    let key = if side == Side::Better { keys::REVIEW_GAIN } else { keys::REVIEW_LOSS };
     Message::new(key)
         .with("event", vec![start.with("event", <&str>::from(event))])
         .with("measure", <&str>::from(measure))
@@ -178,8 +171,7 @@ impl Comparison {
     /// A known cost that no comparison shows, which belongs beside the conclusion.
     #[must_use]
     pub fn reason(&self) -> Option<Message> {
-        self.sentences(Side::Unknown)
-            .reduce(orrery_analysis::answer::then)
+        self.sentences(Side::Unknown).reduce(orrery_analysis::answer::then)
     }
 
     /// What a picture that leaves the page must say about the design.
@@ -241,10 +233,7 @@ impl Comparison {
         let coverage = Coverage {
             read: self.searched.iter().chain([&self.scope]).cloned().collect(),
             missing: unplayed
-                .chain(
-                    self.changes_startup
-                        .then(|| keys::REVIEW_LIMIT_STARTUP.into()),
-                )
+                .chain(self.changes_startup.then(|| keys::REVIEW_LIMIT_STARTUP.into()))
                 .collect(),
             assumed: self.limits.clone(),
         };

@@ -106,9 +106,7 @@ impl GuaranteeRow {
     /// Whether either design breaks it.
     #[must_use]
     pub fn is_shown(&self) -> bool {
-        self.verdicts
-            .iter()
-            .any(|verdict| !verdict.steps.is_empty())
+        self.verdicts.iter().any(|verdict| !verdict.steps.is_empty())
     }
 }
 
@@ -118,9 +116,8 @@ impl Review {
         let design = self.design();
         let (facts, changes) = (self.facts(design), design.changes());
         // A change that another overrides causes nothing.
-        let effective = changes
-            .iter()
-            .filter(|change| design.design.overriding(change.rule).is_none());
+        let effective =
+            changes.iter().filter(|change| design.design.overriding(change.rule).is_none());
         let alone = effective.map(|change| (change.clone(), self.facts(design.only(change))));
         let (bundle, (tone, conclusion)) = (Bundle(alone.collect()), facts.conclusion());
         let differences = facts.differences();
@@ -129,18 +126,10 @@ impl Review {
             let cause = difference(entry?, &facts, &bundle).cause?;
             Some(Message::new(key).with("cause", vec![cause]))
         };
-        let mut guarantees = Vec::from_iter(
-            facts
-                .guarantees
-                .iter()
-                .map(|both| guarantee_row(*both, &bundle)),
-        );
+        let mut guarantees =
+            Vec::from_iter(facts.guarantees.iter().map(|both| guarantee_row(*both, &bundle)));
         guarantees.sort_by_key(|row| {
-            (
-                row.trend == Trend::Same,
-                row.trend == Trend::Better,
-                !row.is_shown(),
-            )
+            (row.trend == Trend::Same, row.trend == Trend::Better, !row.is_shown())
         });
         let has_generated = facts.pairs.iter().any(|pair| pair.generated.is_some());
         Comparison {
@@ -176,10 +165,7 @@ impl Review {
     }
 
     fn scope(&self, changes: usize) -> Message {
-        let cluster = self
-            .stage
-            .as_ref()
-            .map_or(self.subject.session(), |stage| &stage.cluster);
+        let cluster = self.stage.as_ref().map_or(self.subject.session(), |stage| &stage.cluster);
         let scene = cluster.primary().scene();
         Message::new(keys::REVIEW_SCOPE)
             .with("changes", u64_of(changes))
@@ -195,16 +181,12 @@ impl Review {
     ) -> Option<EventRows> {
         let [kaas, own] =
             [self.design().released(), self.design()].map(|design| self.outcome(design, event));
-        let problem = [kaas?, own?]
-            .into_iter()
-            .find_map(|outcome| outcome.as_ref().err());
+        let problem = [kaas?, own?].into_iter().find_map(|outcome| outcome.as_ref().err());
         let pairs = facts.pairs.iter().filter(|pair| pair.event == event);
         let unnamed = || event::title(event).with("broker", "none");
         Some(EventRows {
             event,
-            title: self
-                .script(event)
-                .map_or_else(unnamed, |script| script.title()),
+            title: self.script(event).map_or_else(unnamed, |script| script.title()),
             rows: pairs.map(|pair| row(*pair, facts, bundle)).collect(),
             problem: problem.cloned(),
         })
@@ -223,18 +205,9 @@ impl Review {
     }
 
     fn upgrade(&self, facts: &Facts<'_>) -> Option<(u32, Message)> {
-        let groups = self
-            .trial(self.design())?
-            .cluster
-            .primary()
-            .scene()
-            .groups
-            .len();
-        let disputed = |key: Key, own: u32| {
-            Message::new(key)
-                .with("count", own)
-                .with("total", u64_of(groups))
-        };
+        let groups = self.trial(self.design())?.cluster.primary().scene().groups.len();
+        let disputed =
+            |key: Key, own: u32| Message::new(key).with("count", own).with("total", u64_of(groups));
         let text = match facts.disputed {
             (own, Some(generated @ 1..)) => disputed(keys::REVIEW_UPGRADE_GENERATED, own)
                 .with("percent", percent(generated.into())),
@@ -250,28 +223,13 @@ impl Review {
         let has = |measure| facts.pairs.iter().any(|pair| pair.measure == measure);
         let limits = [
             (keys::REVIEW_LIMIT_READS, proposals.reads_more()),
-            (
-                keys::REVIEW_LIMIT_COMMIT_SYNC,
-                proposals.commit_check == CommitCheck::Member,
-            ),
-            (
-                keys::REVIEW_LIMIT_UNLISTED,
-                proposals.fallback == Fallback::ById,
-            ),
-            (
-                keys::REVIEW_LIMIT_TIMERS,
-                design.intervals != TimedDesign::default().intervals,
-            ),
+            (keys::REVIEW_LIMIT_COMMIT_SYNC, proposals.commit_check == CommitCheck::Member),
+            (keys::REVIEW_LIMIT_UNLISTED, proposals.fallback == Fallback::ById),
+            (keys::REVIEW_LIMIT_TIMERS, design.intervals != TimedDesign::default().intervals),
             (keys::REVIEW_LIMIT_STARTUP, changes_startup(design.design)),
             (keys::REVIEW_LIMIT_SNAPSHOT, self.is_snapshot()),
-            (
-                keys::REVIEW_LIMIT_NO_CONSUMERS,
-                has(Metric::Moves) && !has(Metric::LongestPause),
-            ),
-            (
-                keys::REVIEW_LIMIT_REPEATS,
-                has(Metric::LongestPause) && moves_others(facts.disputed),
-            ),
+            (keys::REVIEW_LIMIT_NO_CONSUMERS, has(Metric::Moves) && !has(Metric::LongestPause)),
+            (keys::REVIEW_LIMIT_REPEATS, has(Metric::LongestPause) && moves_others(facts.disputed)),
             (
                 keys::REVIEW_LIMIT_REPEATS_LATER,
                 has(Metric::LongestPause) && !moves_others(facts.disputed) && !design.keeps_pace(),
@@ -339,9 +297,7 @@ fn row(pair: Pair, facts: &Facts<'_>, bundle: &Bundle<'_>) -> Row {
         _ => measure.into(),
     };
     let (causes, cause) = bundle.causes(trend != Trend::Same, |alone| {
-        alone
-            .pair(event, measure)
-            .is_some_and(|own| own.trend() == trend)
+        alone.pair(event, measure).is_some_and(|own| own.trend() == trend)
     });
     Row {
         measure,
@@ -374,11 +330,7 @@ fn value(amount: Amount, percent: Option<u64>) -> Value {
         Some(percent) => Message::new(keys::REVIEW_VALUE).with("percent", percent),
         None => amount.text.clone(),
     };
-    Value {
-        amount,
-        percent,
-        text,
-    }
+    Value { amount, percent, text }
 }
 
 pub(super) fn changes_startup(design: Rules) -> bool {
@@ -411,23 +363,13 @@ fn guarantee_row(both: Verdicts<'_>, bundle: &Bundle<'_>) -> GuaranteeRow {
 fn difference(entry @ (topic, side): Entry, facts: &Facts<'_>, bundle: &Bundle<'_>) -> Difference {
     let (causes, cause) = bundle.causes(side != Side::Same, |alone| alone.shares(entry, facts));
     let (code, subject) = topic.code();
-    Difference {
-        code,
-        subject,
-        side,
-        causes,
-        cause,
-        sentence: facts.sentence(entry),
-    }
+    Difference { code, subject, side, causes, cause, sentence: facts.sentence(entry) }
 }
 
 fn remarks(design: Rules, bundle: &Bundle<'_>) -> Vec<Message> {
     let mut remarks = overridden_rules(design);
     let is_idle = |(_, alone): &&(DesignChange, Facts<'_>)| {
-        let has_effect = alone
-            .differences()
-            .iter()
-            .any(|(_, side)| *side != Side::Same);
+        let has_effect = alone.differences().iter().any(|(_, side)| *side != Side::Same);
         bundle.0.len() > 1 && alone.is_complete && !has_effect
     };
     let idle = bundle.0.iter().filter(is_idle);
@@ -442,13 +384,9 @@ fn remarks(design: Rules, bundle: &Bundle<'_>) -> Vec<Message> {
 /// "a", "a or b", "a, b or c", where `last` has the conjunction.
 pub(super) fn listed(last: Key, mut items: Vec<Message>) -> Option<Message> {
     let join = |key, first, second| {
-        Message::new(key)
-            .with("first", vec![first])
-            .with("second", vec![second])
+        Message::new(key).with("first", vec![first]).with("second", vec![second])
     };
     let end = items.pop()?;
-    let start = items
-        .into_iter()
-        .reduce(|first, second| join(keys::VARIANT_NAMES, first, second));
+    let start = items.into_iter().reduce(|first, second| join(keys::VARIANT_NAMES, first, second));
     Some(start.map_or(end.clone(), |start| join(last, start, end)))
 }

@@ -7,36 +7,20 @@ use orrery_session::PhaseKind;
 use crate::support::*;
 
 pub fn consumer(command: Command) -> Edit {
-    Edit::Consumer {
-        id: "billing-1".into(),
-        command: command.into(),
-    }
+    Edit::Consumer { id: "billing-1".into(), command: command.into() }
 }
 
 fn pin(broker: Option<&str>) -> Edit {
-    Edit::Pin {
-        groups: ids("search"),
-        broker: broker.map(Arc::from),
-    }
+    Edit::Pin { groups: ids("search"), broker: broker.map(Arc::from) }
 }
 
 /// Applies a changed `assignment.json` of the example.
 pub fn write(change: impl Fn(&mut serde_json::Value)) -> Edit {
     let session = example();
-    let file = session
-        .primary()
-        .simulation()
-        .system()
-        .kaas()
-        .unwrap()
-        .file_view()
-        .unwrap();
+    let file = session.primary().simulation().system().kaas().unwrap().file_view().unwrap();
     let mut file = serde_json::from_str(&file.assignment().to_text()).unwrap();
     change(&mut file);
-    Edit::WriteAssignment {
-        text: file.to_string(),
-        raise_version: true,
-    }
+    Edit::WriteAssignment { text: file.to_string(), raise_version: true }
 }
 
 fn list_a_fourth_broker() -> Edit {
@@ -51,10 +35,7 @@ fn cases(flavor: Flavor) -> Vec<Vec<Edit>> {
     let lost = Fault {
         kind: NetworkFault::Cut,
         times: None,
-        between: TrafficFilter {
-            client: Some("billing-1".into()),
-            ..TrafficFilter::default()
-        },
+        between: TrafficFilter { client: Some("billing-1".into()), ..TrafficFilter::default() },
     };
     let mut cases = vec![
         vec![kill("kaas-1")],
@@ -68,39 +49,21 @@ fn cases(flavor: Flavor) -> Vec<Vec<Edit>> {
         vec![Edit::RemoveBroker("kaas-2".into())],
         vec![add_groups("new", NewGroups::Consumers(2))],
         vec![add_groups("new", NewGroups::ConsumerProtocol(2))],
-        vec![
-            add_groups("new", NewGroups::Empty),
-            Edit::RemoveGroups(ids("new")),
-        ],
-        vec![Edit::CreateTopic {
-            topic: "t".into(),
-            partitions: 1,
-        }],
-        vec![Edit::AddPartitions {
-            topic: "events".into(),
-            partitions: 8,
-        }],
+        vec![add_groups("new", NewGroups::Empty), Edit::RemoveGroups(ids("new"))],
+        vec![Edit::CreateTopic { topic: "t".into(), partitions: 1 }],
+        vec![Edit::AddPartitions { topic: "events".into(), partitions: 8 }],
         vec![Edit::DeleteTopic("events".into())],
         vec![add_consumers("billing", 1)],
         vec![consumer(Command::Crash)],
         vec![consumer(Command::Stop { leaves: None })],
         vec![consumer(Command::Pause(Pause::Poll))],
         vec![consumer(Command::Pause(Pause::Process))],
-        vec![
-            consumer(Command::Pause(Pause::Process)),
-            consumer(Command::Resume),
-        ],
+        vec![consumer(Command::Pause(Pause::Process)), consumer(Command::Resume)],
         vec![consumer(Command::Commit(None))],
         vec![consumer(Command::Subscribe(ids("other")))],
-        vec![Edit::RestartConsumer {
-            id: "billing-1".into(),
-            settings: None,
-        }],
+        vec![Edit::RestartConsumer { id: "billing-1".into(), settings: None }],
         vec![Edit::NetworkFault(lost.clone())],
-        vec![
-            Edit::NetworkFault(lost),
-            Edit::Heal(TrafficFilter::default()),
-        ],
+        vec![Edit::NetworkFault(lost), Edit::Heal(TrafficFilter::default())],
     ];
     if flavor == Flavor::Kaas {
         let manual = [

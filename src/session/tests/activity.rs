@@ -44,11 +44,9 @@ fn sequence(playback: &Playback, now: u64) -> Vec<String> {
             format!("{} to {}", exchange.api.unwrap(), exchange.broker)
         }
         (SequenceRow::Pending(_), Some(exchange)) => format!("{} pending", exchange.api.unwrap()),
-        (_, Some(exchange)) => format!(
-            "{} {:?}",
-            exchange.api.unwrap(),
-            exchange.reply.as_ref().unwrap().summary
-        ),
+        (_, Some(exchange)) => {
+            format!("{} {:?}", exchange.api.unwrap(), exchange.reply.as_ref().unwrap().summary)
+        }
         _ => format!("{row:?}"),
     };
     rows.into_iter().map(describe).collect()
@@ -57,15 +55,9 @@ fn sequence(playback: &Playback, now: u64) -> Vec<String> {
 #[test]
 fn the_sequence_shows_one_group_and_folds_its_heartbeats() {
     let playback = failover("kaas");
-    let joining = [
-        "FindCoordinator Coordinator(\"kaas-1\")",
-        "JoinGroup to kaas-1",
-        "StateChanged",
-    ];
-    assert_eq!(
-        sequence(&playback, 1000),
-        [&joining[..], &["JoinGroup pending"]].concat()
-    );
+    let joining =
+        ["FindCoordinator Coordinator(\"kaas-1\")", "JoinGroup to kaas-1", "StateChanged"];
+    assert_eq!(sequence(&playback, 1000), [&joining[..], &["JoinGroup pending"]].concat());
     assert_eq!(
         sequence(&playback, 12_000)[joining.len()..],
         [
@@ -86,10 +78,8 @@ fn the_sequence_shows_one_group_and_folds_its_heartbeats() {
 fn retries_during_a_kafka_failover_are_folded() {
     let rows = sequence(&failover("kafka"), 15_000);
     let crash = rows.iter().position(|row| row == "BrokerStopped").unwrap();
-    let kinds: Vec<_> = rows[crash + 1..]
-        .iter()
-        .map(|row| row.split(' ').next().unwrap())
-        .collect();
+    let kinds: Vec<_> =
+        rows[crash + 1..].iter().map(|row| row.split(' ').next().unwrap()).collect();
     assert_eq!(kinds, ["Heartbeat", "FindCoordinator", "Routine"]);
 }
 
@@ -123,13 +113,7 @@ fn a_consumer_rejoins_after_a_failover_in_kaas_but_not_in_kafka() {
             phases.collect::<Vec<_>>()
         };
         let consumer = states(LaneOwner::Consumer("c".into()));
-        assert_eq!(
-            consumer
-                .iter()
-                .filter(|state| **state == "rebalancing")
-                .count(),
-            joins
-        );
+        assert_eq!(consumer.iter().filter(|state| **state == "rebalancing").count(), joins);
         assert_eq!(consumer.last(), Some(&"stable"));
         assert_eq!(lanes[&LaneOwner::Consumer("c".into())].marks.len(), 1);
         let group = states(LaneOwner::Group("billing".into()));
@@ -140,18 +124,13 @@ fn a_consumer_rejoins_after_a_failover_in_kaas_but_not_in_kafka() {
 
 #[test]
 fn the_member_id_handshake_is_neither_an_error_nor_a_cost() {
-    let playback = play(
-        "kafka",
-        &json!([{"client": "start", "id": "c", "group": "billing"}]),
-        9000,
-    );
+    let playback =
+        play("kafka", &json!([{"client": "start", "id": "c", "group": "billing"}]), 9000);
     assert!(sequence(&playback, 9000).contains(&"JoinGroup Code(MemberIdRequired)".to_owned()));
     assert!(!playback.events().iter().any(is_error));
     let totals = ImpactTotals::of(playback.impact(playback.len()).values());
-    let only_the_handshake = ImpactTotals {
-        errors: [("MEMBER_ID_REQUIRED", 1)].into(),
-        ..ImpactTotals::default()
-    };
+    let only_the_handshake =
+        ImpactTotals { errors: [("MEMBER_ID_REQUIRED", 1)].into(), ..ImpactTotals::default() };
     assert_eq!(totals, only_the_handshake);
     assert_eq!(totals.error_count(), 0);
 }
@@ -161,9 +140,7 @@ fn a_group_is_not_listed_between_a_crash_and_its_failover() {
     for flavor in ["kaas", "kafka"] {
         let playback = failover(flavor);
         let is_listed = |at| {
-            Listing::of(&playback.state_at(playback.frames_by(at)))
-                .groups
-                .contains_key("billing")
+            Listing::of(&playback.state_at(playback.frames_by(at))).groups.contains_key("billing")
         };
         assert_eq!([9000, 10_000, 30_000].map(is_listed), [true, false, true]);
     }

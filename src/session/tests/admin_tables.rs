@@ -9,9 +9,8 @@ fn tables_with(topic: &str) -> Tables {
     let groups = ["list", "list-state-type", "describe", "members", "state"];
     let names = groups.map(|name| format!("healthy/{name}.txt"));
     let names = [topic].into_iter().chain(names.iter().map(String::as_str));
-    let text: String = names
-        .map(|name| read(&tests().join("cases/kafka-tables").join(name)))
-        .collect();
+    let text: String =
+        names.map(|name| read(&tests().join("cases/kafka-tables").join(name))).collect();
     Tables::read([("input", &*text)]).unwrap()
 }
 
@@ -21,11 +20,7 @@ fn the_simulated_cluster_has_the_same_coordinators_and_successors() {
         let leader = session.primary().simulation().cluster().coordinator_of(id);
         leader.and_then(|name| name.strip_prefix("broker-")?.parse().ok())
     };
-    for topic in [
-        "healthy/offsets-topic.txt",
-        "faults/offline.txt",
-        "faults/two-down.txt",
-    ] {
+    for topic in ["healthy/offsets-topic.txt", "faults/offline.txt", "faults/two-down.txt"] {
         let tables = tables_with(topic);
         let session = Session::of_tables(&tables).unwrap().finish().unwrap();
         assert_eq!(session.primary().skipped(), []);
@@ -36,11 +31,7 @@ fn the_simulated_cluster_has_the_same_coordinators_and_successors() {
         stopped.finish_playing();
         for id in tables.groups.keys() {
             let row = tables.offsets_partition(id).unwrap();
-            let next = if row.leader == Some(victim) {
-                row.successor()
-            } else {
-                row.leader
-            };
+            let next = if row.leader == Some(victim) { row.successor() } else { row.leader };
             assert_eq!(
                 [coordinator(&session, id), coordinator(&stopped, id)],
                 [row.leader, next],

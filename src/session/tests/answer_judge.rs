@@ -23,12 +23,8 @@ const UNSERVED: Phrase = "{n} {text}of {n} {text}cannot commit";
 const SCALED: Phrase = "{text}Scaled from {n} to {n} broker{text}";
 const ADDED: Phrase = "Added {n} group{text}";
 const CRASHED: Phrase = "{text} crashed{text}";
-const OFFSETS: [&str; 4] = [
-    "can have offsets",
-    "may be lost",
-    "lost committed offsets",
-    "offsets are replicated",
-];
+const OFFSETS: [&str; 4] =
+    ["can have offsets", "may be lost", "lost committed offsets", "offsets are replicated"];
 
 const RULES: [&str; 13] = [
     "costs say what they cover",
@@ -82,15 +78,8 @@ fn no_headline_of_a_generated_sequence_contradicts_the_simulation() {
 /// The conclusion, and the other sentences.
 fn texts(session: &Session, run: &Run) -> (String, Vec<String>) {
     let answer = session.action_answer(run.flavor()).unwrap();
-    let others = answer
-        .reason
-        .iter()
-        .chain(&answer.limits)
-        .chain(&answer.notes);
-    (
-        answer.conclusion.text(),
-        others.map(|text| text.text()).collect(),
-    )
+    let others = answer.reason.iter().chain(&answer.limits).chain(&answer.notes);
+    (answer.conclusion.text(), others.map(|text| text.text()).collect())
 }
 
 /// Whether a partition that a running consumer had before the last action still exists, and has no such consumer now.
@@ -137,15 +126,10 @@ fn rules(
     });
     let destinations = Vec::from_iter(moved.filter_map(|(_, broker)| broker.as_deref()));
     let unserved = now.unserved();
-    let is_internal = |text: &String| {
-        ["{", "outcome-", "flavor", "Some("]
-            .iter()
-            .any(|part| text.contains(part))
-    };
-    let mut rules = vec![(
-        "no text is internal",
-        !sentences.iter().chain([&title]).any(is_internal),
-    )];
+    let is_internal =
+        |text: &String| ["{", "outcome-", "flavor", "Some("].iter().any(|part| text.contains(part));
+    let mut rules =
+        vec![("no text is internal", !sentences.iter().chain([&title]).any(is_internal))];
     let costs = session.action_answer(run.flavor()).unwrap().costs;
     for row in &costs.rows {
         let caption = costs.caption().map(|text| text.text()).unwrap_or_default();
@@ -155,15 +139,10 @@ fn rules(
                 _ => "All groups since the action".to_owned(),
             })
         };
-        rules.push((
-            "costs say what they cover",
-            session.actions().iter().any(says),
-        ));
+        rules.push(("costs say what they cover", session.actions().iter().any(says)));
         if row.metric == Metric::Repeated && row.values[0].number.is_some() {
-            let rate = format!(
-                "at {} records/s per partition",
-                session.workload().unwrap().produced
-            );
+            let rate =
+                format!("at {} records/s per partition", session.workload().unwrap().produced);
             rules.push(("a number of records has its rate", caption.ends_with(&rate)));
         }
     }
@@ -214,11 +193,7 @@ fn rules(
     }
     let added = reader.read(ADDED, &title);
     if let Some([count, _]) = added.filter(|_| outcome.finished && outcome.earlier.is_empty()) {
-        let new = now
-            .coordinators
-            .keys()
-            .filter(|group| !earlier.contains(*group))
-            .count();
+        let new = now.coordinators.keys().filter(|group| !earlier.contains(*group)).count();
         rules.push(("it counts the new groups", number(count) == new));
     }
     if reader.is(CRASHED, &title) && !destinations.is_empty() && outcome.earlier.is_empty() {

@@ -54,10 +54,7 @@ fn a_rolling_restart_is_worse_in_kaas_because_each_move_is_a_rebalance() {
     );
     assert!(reason(&answer).contains("each move is a rebalance"));
     assert_eq!(cost(&answer, "Coordinator moves").unwrap(), ["20", "20"]);
-    assert_eq!(
-        cost(&answer, "Partition-seconds without a consumer").unwrap(),
-        ["360", "0"]
-    );
+    assert_eq!(cost(&answer, "Partition-seconds without a consumer").unwrap(), ["360", "0"]);
     assert_eq!(
         Vec::from_iter(answer.limits.iter().map(Message::text)),
         [
@@ -82,14 +79,8 @@ fn a_run_that_stopped_at_a_limit_has_no_costs_and_says_why() {
 fn the_timing_of_commits_does_not_make_a_system_worse() {
     let crash = json!({"at": 22_000, "client": "crash", "id": "c-1"});
     let answer = ScenarioAnswer::of_both_systems(&file(json!({"flavor": "kafka"}), &[crash]));
-    assert_eq!(
-        answer.conclusion.text(),
-        "c-1 crashed: neither system is clearly worse"
-    );
-    assert_eq!(
-        cost(&answer, "Records processed twice").unwrap(),
-        ["40", "10"]
-    );
+    assert_eq!(answer.conclusion.text(), "c-1 crashed: neither system is clearly worse");
+    assert_eq!(cost(&answer, "Records processed twice").unwrap(), ["40", "10"]);
 }
 
 #[test]
@@ -103,10 +94,7 @@ fn a_conclusion_names_the_faulty_rule() {
 
 #[test]
 fn a_pin_to_a_dead_broker_is_not_told_as_a_move() {
-    let pin = Edit::Pin {
-        groups: vec!["email".into()],
-        broker: Some("kaas-1".into()),
-    };
+    let pin = Edit::Pin { groups: vec!["email".into()], broker: Some("kaas-1".into()) };
     let session = after(&example(), [kill("kaas-1"), pin]);
     let phases = session.phases_of(session.actions().len() - 1);
     let mut texts = Vec::from_iter(phases.iter().filter_map(|phase| session.phase_title(phase)));
@@ -124,11 +112,7 @@ fn pins_explain_why_marking_a_broker_dead_moves_no_group() {
     file["brokers"][2]["health"] = json!("dead");
     let answer = answer(&after(&session, [write(&file.to_string(), true)]));
     assert!(answer.conclusion.text().ends_with(": no group moved"));
-    assert!(
-        reason(&answer).contains("pinned to kaas-2, and a pin holds"),
-        "{}",
-        reason(&answer)
-    );
+    assert!(reason(&answer).contains("pinned to kaas-2, and a pin holds"), "{}", reason(&answer));
 }
 
 #[test]
@@ -138,10 +122,7 @@ fn a_scenario_is_answered_as_a_whole_until_it_is_edited() {
         json!({"at": 100_000, "cluster": "kill", "broker": "kaas-1"}),
         json!({"at": 130_000, "cluster": "restart", "broker": "kaas-1"}),
     ];
-    let scenario = file(
-        json!({"flavor": "kaas", "clock": "auto", "elections": "auto"}),
-        &steps,
-    );
+    let scenario = file(json!({"flavor": "kaas", "clock": "auto", "elections": "auto"}), &steps);
     let session = Session::open(&scenario, None).unwrap().finish().unwrap();
     let whole = answer(&session);
     assert_eq!(
@@ -158,42 +139,18 @@ fn a_scenario_is_answered_as_a_whole_until_it_is_edited() {
 fn a_failover_that_is_switched_off_names_the_setting() {
     let brokers = ["kaas-0", "kaas-1", "kaas-2"];
     for (head, victims, setting) in [
-        (
-            json!({"flavor": "kaas"}),
-            &["kaas-1"][..],
-            "because periodic tasks are",
-        ),
-        (
-            json!({"flavor": "kaas"}),
-            &brokers[..2],
-            "periodic tasks and elections",
-        ),
-        (
-            json!({"flavor": "kaas", "clock": "auto"}),
-            &brokers[..2],
-            "because elections",
-        ),
-        (
-            json!({"flavor": "kafka", "brokers": brokers}),
-            &["kaas-0"][..],
-            "because elections",
-        ),
+        (json!({"flavor": "kaas"}), &["kaas-1"][..], "because periodic tasks are"),
+        (json!({"flavor": "kaas"}), &brokers[..2], "periodic tasks and elections"),
+        (json!({"flavor": "kaas", "clock": "auto"}), &brokers[..2], "because elections"),
+        (json!({"flavor": "kafka", "brokers": brokers}), &["kaas-0"][..], "because elections"),
     ] {
         let kill = |id| json!({"at": 22_000, "cluster": "kill", "broker": id});
         let steps = Vec::from_iter(victims.iter().map(kill));
         let answer = told(&file(head.clone(), &steps)).answer;
         assert!(reason(&answer).starts_with("Nothing will move"), "{head}");
         assert!(reason(&answer).contains(setting), "{head}");
-        assert!(
-            answer.steps[0]
-                .prose()
-                .text()
-                .contains(r#""failover": "auto""#)
-        );
-        assert_eq!(
-            cost(&answer, "Records processed twice").unwrap(),
-            ["unknown"]
-        );
+        assert!(answer.steps[0].prose().text().contains(r#""failover": "auto""#));
+        assert_eq!(cost(&answer, "Records processed twice").unwrap(), ["unknown"]);
 
         let mut head = head;
         head["failover"] = json!("auto");
@@ -230,20 +187,13 @@ fn a_timer_is_the_reason_only_for_a_pause_that_it_mostly_explains() {
     for (ending, back_at, setting) in [
         ("stop", 80_000, None),
         ("crash", 200_000, None),
-        (
-            "crash",
-            30_000,
-            Some("session.timeout.ms (45 s) from the last contact"),
-        ),
+        ("crash", 30_000, Some("session.timeout.ms (45 s) from the last contact")),
     ] {
         let end = |id| json!({"at": 20_000, "client": ending, "id": id});
         let start = json!({"at": back_at, "client": "start", "id": "d", "group": "search"});
         let steps = [end("c-0"), end("c-1"), start];
         let answer = told(&file(json!({"flavor": "kafka"}), &steps)).answer;
-        let reason = answer
-            .reason
-            .map(|reason| reason.text())
-            .unwrap_or_default();
+        let reason = answer.reason.map(|reason| reason.text()).unwrap_or_default();
         let waited_for = reason.split_once("waited for ");
         let named = waited_for.map(|(_, rest)| rest.trim_end_matches('.'));
         assert_eq!(named, setting, "{ending} {back_at}");
@@ -270,23 +220,14 @@ fn a_run_that_is_too_large_for_phases_has_the_same_costs() {
 #[test]
 fn the_command_and_the_page_answer_every_sample_alike() {
     let tally = Tally::new(&["with costs", "without costs"]);
-    let folders = [
-        "scenarios",
-        "scenarios/clients",
-        "scenarios/kaas",
-        "scenarios/kafka",
-    ];
+    let folders = ["scenarios", "scenarios/clients", "scenarios/kaas", "scenarios/kafka"];
     for path in folders.into_iter().flat_map(files) {
         let scenario = parse(&path);
         let page = answer(&Session::open(&scenario, None).unwrap().finish().unwrap());
         assert_eq!(told(&scenario).answer, page, "{}", path.display());
         let text = page.markdown(1, Default::default());
         assert!(!text.contains("outcome-") && !text.contains("{$"), "{text}");
-        tally.count(if page.costs.rows.is_empty() {
-            "without costs"
-        } else {
-            "with costs"
-        });
+        tally.count(if page.costs.rows.is_empty() { "without costs" } else { "with costs" });
     }
 }
 
@@ -301,23 +242,12 @@ fn the_first_joins_of_other_groups_are_not_an_effect_of_an_edit() {
 
 #[test]
 fn added_partitions_play_until_the_group_finds_them_and_the_answer_names_the_remedy() {
-    let grow = Edit::AddPartitions {
-        topic: "events".into(),
-        partitions: 7,
-    };
+    let grow = Edit::AddPartitions { topic: "events".into(), partitions: 7 };
     let answer = answer(&after(&example(), [grow]));
     let conclusion = answer.conclusion.text();
-    assert!(
-        conclusion.ends_with("events: 10 groups skipped 26,000 records"),
-        "{conclusion}"
-    );
+    assert!(conclusion.ends_with("events: 10 groups skipped 26,000 records"), "{conclusion}");
     assert!(reason(&answer).starts_with("A new partition has no committed offset"));
-    assert!(
-        answer.steps[0]
-            .prose()
-            .text()
-            .contains("auto.offset.reset=earliest")
-    );
+    assert!(answer.steps[0].prose().text().contains("auto.offset.reset=earliest"));
 }
 
 #[test]
@@ -341,20 +271,12 @@ fn only_a_classic_group_waits_for_its_metadata_when_it_gets_new_partitions() {
             })
         };
         let end = json!({"at": 340_000, "expectGroup": "g", "is": {"$any": true}});
-        let steps = [
-            vec![start(0, "a"), start(100, "b")],
-            changes.clone(),
-            vec![end],
-        ]
-        .concat();
+        let steps = [vec![start(0, "a"), start(100, "b")], changes.clone(), vec![end]].concat();
         let file = json!({"scenario": 1, "name": "n", "title": "t", "flavor": "kafka", "topics": {"t": 2}, "steps": steps});
         let scenario = orrery_scenario::parse(&file.to_string()).unwrap();
         let session = Session::open(&scenario, None).unwrap().finish().unwrap();
         let is_classic = protocol == "classic";
-        let reason = answer(&session)
-            .reason
-            .map(|text| text.text())
-            .unwrap_or_default();
+        let reason = answer(&session).reason.map(|text| text.text()).unwrap_or_default();
         assert_eq!(
             reason.contains("metadata.max.age.ms"),
             is_classic && changes.len() == 1,
@@ -371,10 +293,7 @@ fn only_a_classic_group_waits_for_its_metadata_when_it_gets_new_partitions() {
 
 #[test]
 fn a_second_action_says_what_its_numbers_cover_and_where_its_pause_comes_from() {
-    let answer = answer(&after(
-        &old_example(),
-        [Edit::AddBroker(None), kill("kaas-1")],
-    ));
+    let answer = answer(&after(&old_example(), [Edit::AddBroker(None), kill("kaas-1")]));
     assert_eq!(
         answer.costs.caption().unwrap().text(),
         "All groups since the action, at 10 records/s per partition"
@@ -388,14 +307,7 @@ fn a_second_action_says_what_its_numbers_cover_and_where_its_pause_comes_from() 
             "Records also wait while their partitions get new leaders and brokers start. That is not simulated, so real pauses are longer."
         ]
     );
-    assert!(
-        answer
-            .notes
-            .last()
-            .unwrap()
-            .text()
-            .contains("kaas loses offsets if a commit")
-    );
+    assert!(answer.notes.last().unwrap().text().contains("kaas loses offsets if a commit"));
 }
 
 #[test]
@@ -447,9 +359,7 @@ fn the_later_events_continue_the_trace_through_the_last_phase() {
     let stall = json!({"at": 20_000, "client": "pause", "id": "c-1", "what": "poll"});
     let scenario = file(json!({"flavor": "kafka"}), std::slice::from_ref(&stall));
     let ((mut report, last), told) = (run_to_end(&scenario, None), told(&scenario));
-    report
-        .events
-        .extend(told.later_events(&scenario, last.unwrap()));
+    report.events.extend(told.later_events(&scenario, last.unwrap()));
     assert!(report.trace().contains("MemberRemoved"));
     assert!(report.events.last().unwrap().at >= told.phases().last().unwrap().0);
     let end = json!({"at": 400_000, "expectGroup": "search", "is": {"$any": true}});
@@ -461,12 +371,7 @@ fn the_later_events_continue_the_trace_through_the_last_phase() {
 fn only_a_pin_to_a_dead_broker_gets_a_remedy() {
     let killed = after(&example(), [kill("kaas-1")]);
     let steps = ["kaas-0", "kaas-1"].map(|broker| {
-        after(&killed, [pin("billing", Some(broker))])
-            .headline(None)
-            .unwrap()
-            .answer
-            .steps
-            .len()
+        after(&killed, [pin("billing", Some(broker))]).headline(None).unwrap().answer.steps.len()
     });
     assert_eq!(steps, [0, 1]);
 }
@@ -475,10 +380,7 @@ fn only_a_pin_to_a_dead_broker_gets_a_remedy() {
 fn the_reason_begins_with_the_largest_cost() {
     let of = |edit| reason(&answer(&after(&example(), [edit])));
     let of_controller = of(kill("kaas-0"));
-    assert!(
-        of_controller.starts_with("The controller was down"),
-        "{of_controller}"
-    );
+    assert!(of_controller.starts_with("The controller was down"), "{of_controller}");
     assert!(of(kill("kaas-1")).starts_with("kaas keeps members only in memory"));
     assert_eq!(
         of(Edit::RemoveBroker("kaas-1".into())),
@@ -493,10 +395,7 @@ fn the_time_without_any_broker_ends_when_one_starts() {
     let [.., last_kill, start] = session.actions() else {
         panic!("too few actions");
     };
-    let expected = format!(
-        "every broker was down for {} s",
-        (start.at - last_kill.at) / 1_000
-    );
+    let expected = format!("every broker was down for {} s", (start.at - last_kill.at) / 1_000);
     let conclusion = answer(&session).conclusion.text();
     assert!(conclusion.ends_with(&expected), "{conclusion}");
 }

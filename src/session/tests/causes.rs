@@ -13,9 +13,7 @@ use crate::support::*;
 fn causes(session: &Session) -> Vec<Decider> {
     let groups = session.primary().scene().groups.iter();
     let moved = groups.filter(|group| group.moved);
-    Vec::from_iter(BTreeSet::from_iter(
-        moved.map(|group| group.moved_by.unwrap()),
-    ))
+    Vec::from_iter(BTreeSet::from_iter(moved.map(|group| group.moved_by.unwrap())))
 }
 
 #[test]
@@ -29,10 +27,7 @@ fn a_pin_the_hash_or_the_fallback_decides_each_move() {
         // The second recompute pins the groups where the first hash has put them.
         (vec![add(), add()], Hash),
         // The controller replaces the pins of a draining broker, and removes those of a dead one.
-        (
-            vec![kill("kaas-1"), start(), Edit::Drain("kaas-1".into())],
-            Fallback,
-        ),
+        (vec![kill("kaas-1"), start(), Edit::Drain("kaas-1".into())], Fallback),
         (vec![kill("kaas-1"), start(), kill("kaas-1")], Fallback),
         (vec![to("kaas-0")], Pin),
         // The hash selects kaas-1 too, but it is the pin that has changed.
@@ -69,15 +64,8 @@ fn in_every_phase_exactly_the_moves_of_kaas_have_a_cause() {
                 for run in session.runs() {
                     for group in &run.scene().groups {
                         let is_due = group.moved && run.flavor() == Flavor::Kaas;
-                        assert_eq!(
-                            group.moved_by.is_some(),
-                            is_due,
-                            "{name}, {phase}: {group:?}"
-                        );
-                        group
-                            .moved_by
-                            .into_iter()
-                            .for_each(|cause| tally.count(cause));
+                        assert_eq!(group.moved_by.is_some(), is_due, "{name}, {phase}: {group:?}");
+                        group.moved_by.into_iter().for_each(|cause| tally.count(cause));
                     }
                 }
             }

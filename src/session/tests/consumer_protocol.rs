@@ -17,9 +17,7 @@ fn two_members() -> Session {
 fn shares(session: &Session) -> Vec<usize> {
     let group = inspect::consumer_group(session.primary().simulation().system(), "g").unwrap();
     let members = group.members.iter();
-    members
-        .map(|member| member.assignment.values().flatten().count())
-        .collect()
+    members.map(|member| member.assignment.values().flatten().count()).collect()
 }
 
 fn composer(session: &Session) -> Composer {
@@ -45,10 +43,7 @@ fn edits_play_until_the_group_has_reconciled() {
             (shares(&left), outcome(&left).effects.revoked_partitions),
             (vec![3; 2], Some(0))
         );
-        assert_eq!(
-            inspect::consumers(left.primary().simulation(), "g")[2].departure,
-            departure
-        );
+        assert_eq!(inspect::consumers(left.primary().simulation(), "g")[2].departure, departure);
     }
 }
 
@@ -64,18 +59,9 @@ fn kafka_converts_a_classic_group_and_kaas_rejects_the_consumer() {
     assert_eq!(difference.milestone, Milestone::Unsupported);
 
     let kafka = shown(&kaas, Systems::Kafka);
-    assert_eq!(
-        outcome(&kafka).effects.converted,
-        Some(("search".into(), "consumer"))
-    );
-    let closed = after(
-        &kafka,
-        [consumer("search-3", Command::Stop { leaves: None })],
-    );
-    assert_eq!(
-        outcome(&closed).effects.converted,
-        Some(("search".into(), "classic"))
-    );
+    assert_eq!(outcome(&kafka).effects.converted, Some(("search".into(), "consumer")));
+    let closed = after(&kafka, [consumer("search-3", Command::Stop { leaves: None })]);
+    assert_eq!(outcome(&closed).effects.converted, Some(("search".into(), "classic")));
 }
 
 #[test]
@@ -85,51 +71,26 @@ fn the_sequence_has_a_row_for_each_heartbeat_that_changes_the_assignment() {
     let run = session.primary();
     let traffic = Traffic::of(run.playback());
     let rows = traffic.sequence(run.playback(), Some("g"), run.position(), session.now());
-    assert!(
-        !rows
-            .iter()
-            .any(|(_, row)| matches!(row, SequenceRow::Pending(_)))
-    );
+    assert!(!rows.iter().any(|(_, row)| matches!(row, SequenceRow::Pending(_))));
     let first = traffic.exchanges.iter().filter(|exchange| {
         (exchange.api, &*exchange.client) == (Some(ApiKey::ConsumerGroupHeartbeat), "g-1")
     });
-    let results: Vec<_> = first
-        .map(|exchange| exchange.reply.clone().unwrap().summary)
-        .collect();
-    assert_eq!(
-        results,
-        [
-            MemberEpoch(2, Some(6)),
-            Revoke(2, 3),
-            MemberEpoch(3, Some(3))
-        ]
-    );
+    let results: Vec<_> = first.map(|exchange| exchange.reply.clone().unwrap().summary).collect();
+    assert_eq!(results, [MemberEpoch(2, Some(6)), Revoke(2, 3), MemberEpoch(3, Some(3))]);
 }
 
 #[test]
 fn the_request_form_joins_commits_and_leaves_by_member_epoch() {
     let script = |session: &Session, script| {
-        after(
-            session,
-            [Edit::Steps(composer(session).script(script, "g").unwrap())],
-        )
+        after(session, [Edit::Steps(composer(session).script(script, "g").unwrap())])
     };
     let simulated = two_members();
     let written = script(&simulated, Script::JoinByHeartbeat);
     for (session, members) in [(simulated, 2), (written, 3)] {
         assert_eq!(shares(&session).len(), members);
         let composer = composer(&session);
-        for api in [
-            "ConsumerGroupHeartbeat",
-            "ConsumerGroupDescribe",
-            "OffsetCommit",
-        ] {
-            let form = composer
-                .form(&Draft {
-                    api: api.to_owned(),
-                    ..Draft::default()
-                })
-                .unwrap();
+        for api in ["ConsumerGroupHeartbeat", "ConsumerGroupDescribe", "OffsetCommit"] {
+            let form = composer.form(&Draft { api: api.to_owned(), ..Draft::default() }).unwrap();
             let Ok(Prediction::Response(envelope, _)) = composer.predict(&form.request.unwrap())
             else {
                 panic!("{api} got no response");

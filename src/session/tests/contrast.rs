@@ -57,37 +57,25 @@ fn a_variant_that_the_actions_do_not_reach_makes_no_difference() {
 fn a_branch_with_other_actions_is_not_explained_by_its_rule() {
     let killed = after(&example(), [rule("divisor", "alive-count"), kill("kaas-1")]);
     let answer = contrast(&killed, &example());
-    assert_eq!(
-        answer.conclusion.text(),
-        "This run: 7 groups move instead of none"
-    );
+    assert_eq!(answer.conclusion.text(), "This run: 7 groups move instead of none");
     assert_eq!(answer.reason, None);
     let crashed = after(&example(), [consumer("billing-2", Command::Crash)]);
     let conclusion = contrast(&crashed, &example()).conclusion.text();
-    assert!(
-        conclusion.starts_with("Longest pause of a partition: 4"),
-        "{conclusion}"
-    );
+    assert!(conclusion.starts_with("Longest pause of a partition: 4"), "{conclusion}");
 }
 
 #[test]
 fn replication_is_credited_only_if_the_broker_was_a_coordinator_in_kafka() {
     let mut seen = std::collections::BTreeSet::new();
     for group in ["a", "b", "c", "d", "e", "f", "billing"] {
-        let start = after(
-            &Session::empty().unwrap(),
-            [add_groups(group, NewGroups::Consumers(1))],
-        );
+        let start = after(&Session::empty().unwrap(), [add_groups(group, NewGroups::Consumers(1))]);
         let both = shown(&start, Systems::Both);
         let broker = coordinator(&both, group);
         let is_shared = both.runs()[1].simulation().cluster().coordinator(group) == Some(broker);
         let answer = after(&both, [kill(broker)]).headline(None).unwrap().answer;
         let reason = answer.reason.unwrap().text();
         assert_eq!(reason.contains("Kafka replicates"), is_shared, "{reason}");
-        assert_eq!(
-            reason.contains("no coordinator was affected in Apache Kafka"),
-            !is_shared
-        );
+        assert_eq!(reason.contains("no coordinator was affected in Apache Kafka"), !is_shared);
         seen.insert(is_shared);
     }
     assert_eq!(seen.len(), 2);
@@ -97,23 +85,15 @@ fn replication_is_credited_only_if_the_broker_was_a_coordinator_in_kafka() {
 fn the_answer_for_a_pin_says_what_the_sweep_dropped_where() {
     let pinned = after(&example(), [pin("billing", Some("kaas-0"))]);
     let reason = pinned.headline(None).unwrap().answer.reason.unwrap().text();
-    assert!(
-        reason.ends_with("kaas-1 swept billing from memory."),
-        "{reason}"
-    );
+    assert!(reason.ends_with("kaas-1 swept billing from memory."), "{reason}");
 }
 
 #[test]
 fn an_unknown_cost_is_not_called_equal() {
     let start = serde_json::json!({"client": "start", "id": "c", "group": "g"});
-    let without_rates = after(
-        &Session::empty().unwrap(),
-        [Edit::Steps(vec![start.into()])],
-    );
-    for (own, other) in [
-        (&without_rates, &without_rates),
-        (&Session::empty().unwrap(), &example()),
-    ] {
+    let without_rates = after(&Session::empty().unwrap(), [Edit::Steps(vec![start.into()])]);
+    for (own, other) in [(&without_rates, &without_rates), (&Session::empty().unwrap(), &example())]
+    {
         assert_eq!(
             contrast(own, other).conclusion.text(),
             "This run: some costs are unknown, and the others are equal"
@@ -138,18 +118,10 @@ fn a_pause_is_more_alarming_than_a_missing_coordinator() {
 #[test]
 fn a_limit_names_its_run_unless_both_have_it() {
     let empty = Session::empty().unwrap();
-    let limits = |own| {
-        Vec::from_iter(
-            contrast(own, &empty)
-                .limits
-                .iter()
-                .map(|limit| limit.text()),
-        )
-    };
-    let (limit, example) = (
-        "No consumers are simulated, so only coordinators are compared.",
-        example(),
-    );
+    let limits =
+        |own| Vec::from_iter(contrast(own, &empty).limits.iter().map(|limit| limit.text()));
+    let (limit, example) =
+        ("No consumers are simulated, so only coordinators are compared.", example());
     assert_eq!(limits(&example), [format!("Other: {limit}")]);
     assert_eq!(limits(&empty), [limit]);
 }

@@ -45,19 +45,10 @@ impl Counts {
         let (kaas, clients) = (simulation.system().kaas().unwrap(), simulation.clients());
         let (mut moves, mut dropped, mut stale, mut listed) = (0, 0, 0, 0);
         let busiest = |state: &crate::truth::State, broker: &Arc<str>| {
-            state
-                .coordinators
-                .values()
-                .filter(|own| own.as_ref() == Some(broker))
-                .count()
+            state.coordinators.values().filter(|own| own.as_ref() == Some(broker)).count()
         };
         let most = |state: &crate::truth::State| {
-            state
-                .running
-                .iter()
-                .map(|broker| busiest(state, broker))
-                .max()
-                .unwrap_or_default()
+            state.running.iter().map(|broker| busiest(state, broker)).max().unwrap_or_default()
         };
         let mut peak = 0;
         for (frame, state, moved) in truth.moves().take(run.position() as usize) {
@@ -74,11 +65,7 @@ impl Counts {
         }
         for broker in &truth.at(run).running {
             let is_foreign = |group: &str| kaas.coordinator(group) != Some(&**broker);
-            stale += kaas
-                .resident(broker)
-                .iter()
-                .filter(|id| is_foreign(id))
-                .count();
+            stale += kaas.resident(broker).iter().filter(|id| is_foreign(id)).count();
             listed += kaas.list(broker).iter().filter(|id| is_foreign(id)).count();
         }
         let impact = simulation.impact();
@@ -133,9 +120,7 @@ fn generated(random: &mut Random, mut session: Session) -> Session {
             _ => Edit::Recompute,
         };
         // A broker that is down can only be started.
-        let job = session
-            .edit(&edit)
-            .or_else(|_| session.edit(&Edit::Start(broker.into())));
+        let job = session.edit(&edit).or_else(|_| session.edit(&Edit::Start(broker.into())));
         session = after(&job.unwrap().finish().unwrap(), []);
     }
     session
@@ -148,11 +133,7 @@ fn check(
     until: &Session,
     (rule, variant): (&'static str, &'static str),
 ) {
-    let mut real = session
-        .vary(Variation::RealRules)
-        .unwrap()
-        .finish()
-        .unwrap();
+    let mut real = session.vary(Variation::RealRules).unwrap().finish().unwrap();
     real.follow(until);
     let answer = session.contrast(&real, ["Faulty", "Real"].map(value::name));
     let (headline, both) = (answer.conclusion.text(), [session, &real].map(Counts::of));
@@ -162,16 +143,8 @@ fn check(
     if reader.is(SAME, effect) {
         return assert_eq!(both[0], both[1], "{headline}");
     }
-    let read = |phrase| {
-        reader
-            .read(phrase, effect)
-            .map(|[own, _, other]| [own, other])
-    };
-    let moved = || {
-        reader
-            .read(MOVED, effect)
-            .map(|[own, _, _, other]| [own, other])
-    };
+    let read = |phrase| reader.read(phrase, effect).map(|[own, _, other]| [own, other]);
+    let moved = || reader.read(MOVED, effect).map(|[own, _, _, other]| [own, other]);
     let claims = [(session, &both[0]), (&real, &both[1])].map(|(session, counts)| {
         let symptoms = [
             (BUSIEST, counts.busiest),
@@ -182,22 +155,18 @@ fn check(
             (WAITING, counts.waiting),
             (MOVES, counts.moves),
         ];
-        let symptom = symptoms
-            .into_iter()
-            .find_map(|(phrase, count)| Some((read(phrase)?, count)));
-        symptom
-            .or_else(|| Some((moved()?, counts.moves)))
-            .or_else(|| {
-                let [metric, own, other] = reader.read(COST, effect)?;
-                let count = match metric {
-                    "Partition-seconds without a consumer" => counts.unconsumed_seconds,
-                    "Longest pause of a partition" => longest_pause_seconds(session),
-                    "Records processed twice" => repeated(session),
-                    "Partitions unconsumed at the end" => counts.unconsumed,
-                    _ => return None,
-                };
-                Some(([own, other], count))
-            })
+        let symptom = symptoms.into_iter().find_map(|(phrase, count)| Some((read(phrase)?, count)));
+        symptom.or_else(|| Some((moved()?, counts.moves))).or_else(|| {
+            let [metric, own, other] = reader.read(COST, effect)?;
+            let count = match metric {
+                "Partition-seconds without a consumer" => counts.unconsumed_seconds,
+                "Longest pause of a partition" => longest_pause_seconds(session),
+                "Records processed twice" => repeated(session),
+                "Partitions unconsumed at the end" => counts.unconsumed,
+                _ => return None,
+            };
+            Some(([own, other], count))
+        })
     });
     let [Some((said, own)), Some((_, other))] = claims else {
         panic!("no rule reads {place}");
@@ -208,9 +177,8 @@ fn check(
 
 #[test]
 fn no_comparison_of_rules_contradicts_its_simulations() {
-    let reader = Reader::new(&[
-        SAME, MOVED, MOVES, BUSIEST, PEAK, STALE, LISTED, DROPPED, WAITING, COST,
-    ]);
+    let reader =
+        Reader::new(&[SAME, MOVED, MOVES, BUSIEST, PEAK, STALE, LISTED, DROPPED, WAITING, COST]);
     let variants = Vec::from_iter(faulty_variants());
     let groups = add_groups("billing search email orders", NewGroups::Consumers(1));
     let start = after(&Session::empty().unwrap(), [groups]);

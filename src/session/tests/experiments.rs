@@ -15,25 +15,17 @@ fn ranking(session: &Session, variations: &[Variation]) -> Answer {
 }
 
 fn of_both(session: &Session) -> Answer {
-    after(&shown(session, Systems::Both), [])
-        .headline(None)
-        .unwrap()
-        .answer
+    after(&shown(session, Systems::Both), []).headline(None).unwrap().answer
 }
 
 fn numbers(answer: &Answer, metric: Metric) -> Vec<[u64; 2]> {
     let mut rows = answer.costs.rows.iter().chain(&answer.costs.hidden_rows);
     let values = rows.find(|row| row.metric == metric).unwrap().values.iter();
-    values
-        .map(|own| [own.number, own.up_to.or(own.number)].map(Option::unwrap))
-        .collect()
+    values.map(|own| [own.number, own.up_to.or(own.number)].map(Option::unwrap)).collect()
 }
 
 fn two_groups() -> Session {
-    after(
-        &Session::empty().unwrap(),
-        [add_groups("billing search", NewGroups::Consumers(2))],
-    )
+    after(&Session::empty().unwrap(), [add_groups("billing search", NewGroups::Consumers(2))])
 }
 
 fn action(random: &mut Random) -> Edit {
@@ -41,10 +33,7 @@ fn action(random: &mut Random) -> Edit {
         0 => consumer("billing-1", Command::Crash),
         1 => consumer("billing-1", Command::Stop { leaves: None }),
         2 => add_consumers("billing", 1),
-        _ => Edit::RestartConsumer {
-            id: "billing-2".into(),
-            settings: None,
-        },
+        _ => Edit::RestartConsumer { id: "billing-2".into(), settings: None },
     }
 }
 
@@ -59,20 +48,11 @@ fn prelude(random: &mut Random) -> Edit {
 
 #[test]
 fn a_protocol_is_not_charged_with_the_start_of_its_group() {
-    let crashed = after(
-        &shown(&example(), Systems::Kafka),
-        [consumer("billing-1", Command::Crash)],
-    );
-    let slow = crashed
-        .with_takeover("billing", 1_000)
-        .unwrap()
-        .finish()
-        .unwrap();
+    let crashed =
+        after(&shown(&example(), Systems::Kafka), [consumer("billing-1", Command::Crash)]);
+    let slow = crashed.with_takeover("billing", 1_000).unwrap().finish().unwrap();
     let answer = ranking(&slow, &slow.protocol_variations(Some("billing")));
-    assert_eq!(
-        answer.conclusion.text(),
-        "No choice is clearly best for billing"
-    );
+    assert_eq!(answer.conclusion.text(), "No choice is clearly best for billing");
     // Its 3 partitions wait for the session timeout, a heartbeat and their takeover.
     let [_, most] = numbers(&answer, Metric::Unconsumed)[2];
     assert!((3 * 45..=3 * (45 + 5 + 3)).contains(&most), "{most}");
@@ -96,33 +76,16 @@ fn an_action_before_the_first_commit_keeps_its_time_and_does_not_rank_the_record
     let answer = of_both(&stored);
     assert!(numbers(&answer, Metric::Skipped)[1][0] > 0);
     assert_eq!(answer.worse, Some(Worse::Neither));
-    assert!(
-        answer
-            .limits
-            .iter()
-            .any(|limit| limit.key.id == "outcome-not-committed")
-    );
+    assert!(answer.limits.iter().any(|limit| limit.key.id == "outcome-not-committed"));
 }
 
 #[test]
 fn a_design_that_only_spreads_the_groups_differs() {
     let session = after(&example(), [rule("fallback", "by-id"), kill("kaas-1")]);
-    let kaas = session
-        .under(TimedDesign::default())
-        .unwrap()
-        .finish()
-        .unwrap();
+    let kaas = session.under(TimedDesign::default()).unwrap().finish().unwrap();
     let answer = session.contrast(&kaas, ["Design", "kaas"].map(value::name));
-    assert_eq!(
-        numbers(&answer, Metric::BusiestAfterwards),
-        [[5; 2], [7; 2]]
-    );
-    assert!(
-        answer
-            .conclusion
-            .text()
-            .ends_with(": 5 groups on the busiest broker instead of 7")
-    );
+    assert_eq!(numbers(&answer, Metric::BusiestAfterwards), [[5; 2], [7; 2]]);
+    assert!(answer.conclusion.text().ends_with(": 5 groups on the busiest broker instead of 7"));
 }
 
 #[test]
@@ -131,19 +94,13 @@ fn an_unrelated_earlier_action_or_a_later_start_changes_no_ranking() {
     every_seed(8, |seed, _| {
         let random = &mut Random::new(seed);
         let (edit, earlier) = (action(random), prelude(random));
-        let [plain, later] = [
-            after(&start, [edit.clone()]),
-            after(&start, [earlier, edit]),
-        ];
+        let [plain, later] = [after(&start, [edit.clone()]), after(&start, [earlier, edit])];
         let variations = match seed % 2 {
             0 => plain.protocol_variations(Some("billing")),
             _ => plain.membership_variations(Some("billing")),
         };
         let [one, other] = [&plain, &later].map(|session| ranking(session, &variations));
-        assert_eq!(
-            numbers(&one, Metric::Unconsumed),
-            numbers(&other, Metric::Unconsumed)
-        );
+        assert_eq!(numbers(&one, Metric::Unconsumed), numbers(&other, Metric::Unconsumed));
         assert_eq!(one.conclusion, other.conclusion);
         assert_eq!(of_both(&plain).worse, of_both(&later).worse);
     });
@@ -154,16 +111,9 @@ fn the_worse_system_in_a_failover_does_not_depend_on_its_time() {
     every_seed(12, |seed, _| {
         let random = &mut Random::new(seed);
         let broker = random.one_of(&["kaas-0", "kaas-1", "kaas-2"]);
-        let edit = if seed % 2 == 0 {
-            kill(broker)
-        } else {
-            Edit::Stop(broker.into())
-        };
+        let edit = if seed % 2 == 0 { kill(broker) } else { Edit::Stop(broker.into()) };
         let later = after(&example(), [prelude(random), edit.clone()]);
-        assert_eq!(
-            of_both(&after(&example(), [edit])).worse,
-            of_both(&later).worse
-        );
+        assert_eq!(of_both(&after(&example(), [edit])).worse, of_both(&later).worse);
     });
 }
 
@@ -172,24 +122,13 @@ fn a_variant_compared_with_itself_is_the_same() {
     let start = two_groups();
     every_seed(6, |seed, _| {
         let random = &mut Random::new(seed);
-        let session = after(
-            &start,
-            [
-                action(random),
-                kill(random.one_of(&["kaas-0", "kaas-1", "kaas-2"])),
-            ],
-        );
+        let session =
+            after(&start, [action(random), kill(random.one_of(&["kaas-0", "kaas-1", "kaas-2"]))]);
         let own = random.one_of(&session.protocol_variations(Some("billing")));
         assert_eq!(ranking(&session, &[own, own]).worse, Some(Worse::Neither));
-        let again = session
-            .under(session.timed_design())
-            .unwrap()
-            .finish()
-            .unwrap();
+        let again = session.under(session.timed_design()).unwrap().finish().unwrap();
         assert_eq!(
-            session
-                .contrast(&again, ["One", "Other"].map(value::name))
-                .worse,
+            session.contrast(&again, ["One", "Other"].map(value::name)).worse,
             Some(Worse::Neither)
         );
     });
@@ -205,22 +144,13 @@ fn crash_under(
     let mut design = TimedDesign::default();
     design.set(timer, &ms.to_string()).unwrap();
     review.update(&cluster.redesign(design).unwrap().finish().unwrap());
-    while review
-        .comparison()
-        .events
-        .iter()
-        .all(|own| own.event != Event::Crash)
-    {
+    while review.comparison().events.iter().all(|own| own.event != Event::Crash) {
         review.advance().unwrap();
     }
     let rows = review.comparison().events.remove(0).rows;
     let row = |metric| rows.iter().find(|row| row.measure == metric).unwrap();
-    let [outage, moves] = [Metric::LongestOutage, Metric::Moves].map(|metric| {
-        row(metric)
-            .values
-            .each_ref()
-            .map(|own| own.amount.number.unwrap())
-    });
+    let [outage, moves] = [Metric::LongestOutage, Metric::Moves]
+        .map(|metric| row(metric).values.each_ref().map(|own| own.amount.number.unwrap()));
     (outage, moves, row(Metric::LongestOutage).trend)
 }
 
@@ -250,10 +180,7 @@ fn the_groups_of_a_snapshot_still_move_under_a_slow_liveness_check() {
     let cluster = before("runs/kaas-pod-deleted-1.tar.gz");
     let ([kaas, own], [moves, own_moves], _) =
         crash_under(&mut Review::new(&cluster), &cluster, "aliveCheckMs", 10_000);
-    assert!(
-        own >= kaas && moves > 0 && own_moves == moves,
-        "{kaas} {own}, {moves} {own_moves}"
-    );
+    assert!(own >= kaas && moves > 0 && own_moves == moves, "{kaas} {own}, {moves} {own_moves}");
 }
 
 #[test]

@@ -21,29 +21,20 @@ pub fn before(archive: &str) -> Session {
     let mut copies = tar::Archive::new(GzDecoder::new(file));
     let mut entries = copies.entries().unwrap().map(Result::unwrap);
     let first = entries.find(|entry| entry.path().unwrap().ends_with("0001-before.tar"));
-    Session::of_volume(files(first.unwrap()), Default::default())
-        .unwrap()
-        .finish()
-        .unwrap()
+    Session::of_volume(files(first.unwrap()), Default::default()).unwrap().finish().unwrap()
 }
 
 fn files(copy: impl Read) -> BTreeMap<String, String> {
     let mut archive = tar::Archive::new(copy);
-    let files = archive
-        .entries()
-        .unwrap()
-        .map(Result::unwrap)
-        .filter_map(|entry| {
-            let path = entry.path().unwrap().to_str().unwrap().to_owned();
-            let start = path
-                .find("assignment.json")
-                .or(path.find("__consumer_offsets/"))?;
-            entry
-                .header()
-                .entry_type()
-                .is_file()
-                .then(|| (path[start..].to_owned(), read_to_string(entry).unwrap()))
-        });
+    let files = archive.entries().unwrap().map(Result::unwrap).filter_map(|entry| {
+        let path = entry.path().unwrap().to_str().unwrap().to_owned();
+        let start = path.find("assignment.json").or(path.find("__consumer_offsets/"))?;
+        entry
+            .header()
+            .entry_type()
+            .is_file()
+            .then(|| (path[start..].to_owned(), read_to_string(entry).unwrap()))
+    });
     files.collect()
 }
 
@@ -76,30 +67,13 @@ fn every_group_that_lost_offsets_in_a_real_restart_is_named() {
 
 #[test]
 fn a_move_names_its_groups_and_does_not_show_that_nothing_was_skipped() {
-    for edit in [
-        kill("kaas-1"),
-        Edit::AddBroker(None),
-        pin("billing", Some("kaas-0")),
-    ] {
+    for edit in [kill("kaas-1"), Edit::AddBroker(None), pin("billing", Some("kaas-0"))] {
         let session = after(&old_example(), [edit]);
-        let moved = session
-            .primary()
-            .scene()
-            .groups
-            .iter()
-            .filter(|group| group.moved);
-        assert_eq!(
-            exposed(&session),
-            Vec::from_iter(moved.map(|group| group.id.clone()))
-        );
+        let moved = session.primary().scene().groups.iter().filter(|group| group.moved);
+        assert_eq!(exposed(&session), Vec::from_iter(moved.map(|group| group.id.clone())));
         let costs = session.headline(None).unwrap().answer.costs;
         assert!(costs.rows.iter().all(|row| row.metric != Metric::Skipped));
-        assert!(
-            costs
-                .hidden_rows
-                .iter()
-                .any(|row| row.metric == Metric::Skipped)
-        );
+        assert!(costs.hidden_rows.iter().any(|row| row.metric == Metric::Skipped));
         assert_eq!(exposed(&shown(&session, Systems::Kafka)), []);
     }
 }
@@ -107,10 +81,7 @@ fn a_move_names_its_groups_and_does_not_show_that_nothing_was_skipped() {
 #[test]
 fn a_group_whose_consumers_are_stopped_is_not_at_risk() {
     let close = |id| steps(json!([{"client": "stop", "id": id}]));
-    let session = after(
-        &old_example(),
-        [close("billing-1"), close("billing-2"), kill("kaas-1")],
-    );
+    let session = after(&old_example(), [close("billing-1"), close("billing-2"), kill("kaas-1")]);
     assert_eq!(exposed(&session), ids("checkout fraud-check search"));
 }
 
@@ -118,58 +89,40 @@ fn a_group_whose_consumers_are_stopped_is_not_at_risk() {
 fn a_shutdown_also_names_the_groups_that_move_if_the_pod_leaves_the_broker_list() {
     let [killed, stopped] = [kill("kaas-1"), Edit::Stop("kaas-1".into())]
         .map(|edit| BTreeSet::from_iter(exposed(&after(&old_example(), [edit]))));
-    assert!(
-        killed.is_subset(&stopped) && killed != stopped,
-        "{killed:?} {stopped:?}"
-    );
+    assert!(killed.is_subset(&stopped) && killed != stopped, "{killed:?} {stopped:?}");
 }
 
 #[test]
 fn a_write_fault_of_one_group_hides_no_risk() {
     let fault = json!([{"cluster": "writeFails", "path": "__consumer_offsets/billing.json"}]);
     let session = after(&old_example(), [steps(fault), kill("kaas-1")]);
-    assert_eq!(
-        exposed(&session),
-        ids("billing checkout fraud-check search")
-    );
+    assert_eq!(exposed(&session), ids("billing checkout fraud-check search"));
 }
 
 #[test]
 fn a_proposal_is_not_said_to_act_on_real_kaas() {
-    let session = after(
-        &old_example(),
-        [rule("placement", "rendezvous"), kill("kaas-1")],
-    );
+    let session = after(&old_example(), [rule("placement", "rendezvous"), kill("kaas-1")]);
     let warning = session.headline(None).unwrap().offsets_risk().unwrap();
-    assert_eq!(
-        warning.text(),
-        "1 group can have offsets erased with this design: inventory."
-    );
+    assert_eq!(warning.text(), "1 group can have offsets erased with this design: inventory.");
 }
 
 #[test]
 fn a_repair_says_which_order_of_events_was_tried() {
-    let session = after(
-        &old_example(),
-        [rule("offsetsLoad", "after-move"), kill("kaas-1")],
-    );
+    let session = after(&old_example(), [rule("offsetsLoad", "after-move"), kill("kaas-1")]);
     assert_eq!(exposed(&session), []);
     let limits = session.headline(None).unwrap().answer.limits;
     assert!(
-        limits.iter().any(|limit| limit
-            .text()
-            .contains("only a commit before the first join was tried")),
+        limits
+            .iter()
+            .any(|limit| limit.text().contains("only a commit before the first join was tried")),
         "{limits:?}"
     );
 }
 
 #[test]
 fn the_offered_commit_loses_the_offsets_of_the_followed_group() {
-    let edits = [
-        kill("kaas-1"),
-        pin("search", Some("kaas-0")),
-        Edit::RemoveBroker("kaas-1".into()),
-    ];
+    let edits =
+        [kill("kaas-1"), pin("search", Some("kaas-0")), Edit::RemoveBroker("kaas-1".into())];
     for edit in edits {
         let mut session = after(&old_example(), [edit.clone()]);
         let headline = session.headline(None).unwrap();
@@ -179,21 +132,12 @@ fn the_offered_commit_loses_the_offsets_of_the_followed_group() {
         session.play();
         session.finish_playing();
         let conclusion = session.headline(None).unwrap().answer.conclusion.text();
-        assert!(
-            conclusion.contains("search lost committed offsets"),
-            "{edit:?}: {conclusion}"
-        );
+        assert!(conclusion.contains("search lost committed offsets"), "{edit:?}: {conclusion}");
     }
     // The consumers' own commits precede their joins here, and would store every offset again.
     let drained = after(&old_example(), [Edit::Drain("kaas-1".into())]);
     let headline = drained.headline(None).unwrap();
     assert_eq!(drained.early_commit(&headline, Some("search")), None);
-    let repaired = after(
-        &old_example(),
-        [rule("offsetsLoad", "always"), kill("kaas-1")],
-    );
-    assert_eq!(
-        repaired.early_commit(&repaired.headline(None).unwrap(), None),
-        None
-    );
+    let repaired = after(&old_example(), [rule("offsetsLoad", "always"), kill("kaas-1")]);
+    assert_eq!(repaired.early_commit(&repaired.headline(None).unwrap(), None), None);
 }

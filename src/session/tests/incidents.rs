@@ -69,10 +69,7 @@ pub fn scenario(seed: u64) -> Value {
             }
             8 => {
                 partitions += 1;
-                (
-                    json!({"cluster": "addPartitions", "topic": "t", "partitions": partitions}),
-                    None,
-                )
+                (json!({"cluster": "addPartitions", "topic": "t", "partitions": partitions}), None)
             }
             _ => (start(random, number), None),
         };

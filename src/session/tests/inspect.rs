@@ -21,11 +21,7 @@ const FLAVORS: [&str; 2] = ["kaas", "kafka"];
 fn play(mut scenario: Value, end: u64) -> Playback {
     let head = json!({"scenario": 1, "name": "inspect", "title": "Inspect", "flavor": "kaas", "topics": {"t": 3}});
     for (key, value) in head.as_object().unwrap() {
-        scenario
-            .as_object_mut()
-            .unwrap()
-            .entry(key)
-            .or_insert(value.clone());
+        scenario.as_object_mut().unwrap().entry(key).or_insert(value.clone());
     }
     let playback = Playback::new(scenario::parse(&scenario.to_string()).unwrap(), end).unwrap();
     assert_eq!(playback.rejected_steps(), []);
@@ -121,10 +117,7 @@ fn a_file_that_is_not_loaded_is_told_apart_from_the_loaded_one() {
         } else {
             "The file on the volume places it on kaas-4. "
         };
-        assert_eq!(
-            texts(&placement.warnings),
-            [format!("{file}{}", status.message().text())]
-        );
+        assert_eq!(texts(&placement.warnings), [format!("{file}{}", status.message().text())]);
     }
 }
 
@@ -144,31 +137,18 @@ fn kafka_is_explained_by_hash_code_partition_and_leader() {
 #[test]
 fn a_kafka_failover_is_predicted_awaited_and_recorded() {
     let at = |end| {
-        two_consumers(
-            "kafka",
-            &[json!({"at": 10_000, "cluster": "kill", "broker": "kaas-0"})],
-            end,
-        )
+        two_consumers("kafka", &[json!({"at": 10_000, "cluster": "kill", "broker": "kaas-0"})], end)
     };
     let predicted = inspect::what_if(last(&at(9_000)).system(), "search", "kaas-3");
     assert_eq!(
         predicted.moves,
-        [(
-            Hypothesis::Health("kaas-0".to_owned(), vec![Dead]),
-            Some("kaas-1".to_owned())
-        )]
+        [(Hypothesis::Health("kaas-0".to_owned(), vec![Dead]), Some("kaas-1".to_owned()))]
     );
     assert_eq!(predicted.stays.len(), 3);
     let waiting = inspect::waiting_for(&last(&at(12_000)), "search", 12_000);
-    assert_eq!(
-        waiting.text(),
-        "Waiting 7 s more for the election of a new partition leader."
-    );
+    assert_eq!(waiting.text(), "Waiting 7 s more for the election of a new partition leader.");
     let terms = inspect::terms(&at(30_000), &"search".into());
-    let terms: Vec<_> = terms
-        .iter()
-        .map(|term| (term.at, term.broker.as_deref()))
-        .collect();
+    let terms: Vec<_> = terms.iter().map(|term| (term.at, term.broker.as_deref())).collect();
     assert_eq!(terms, [(0, Some("kaas-0")), (19_000, Some("kaas-1"))]);
 }
 
@@ -177,11 +157,7 @@ fn changes_with_the_same_outcome_are_merged() {
     let health = |id: &str, healths: &[Health]| Hypothesis::Health(id.to_owned(), healths.to_vec());
     let removed = |id: &str| Hypothesis::Remove(id.to_owned());
     let to = |change, broker: &str| (change, Some(broker.to_owned()));
-    let found = inspect::what_if(
-        last(&rolling_restart(&[])).system(),
-        "audit.trail",
-        "kaas-5",
-    );
+    let found = inspect::what_if(last(&rolling_restart(&[])).system(), "audit.trail", "kaas-5");
     assert_eq!(
         found.moves,
         [
@@ -214,34 +190,20 @@ fn a_stale_copy_is_removed_when_its_broker_reloads() {
     let [Pending::Reload(reload)] = &pending(&rolling_restart(&[]))[..] else {
         panic!("expected one reload")
     };
-    assert_eq!(
-        (&*reload.broker, reload.version, reload.at),
-        ("kaas-1", Some(42), None)
-    );
+    assert_eq!((&*reload.broker, reload.version, reload.at), ("kaas-1", Some(42), None));
 
     let reloaded = rolling_restart(&[json!({"cluster": "apply"})]);
     assert_eq!(pending(&reloaded), []);
     let transitions = inspect::state_transitions(&reloaded, "risk.limits");
-    let transitions: Vec<_> = transitions
-        .iter()
-        .map(|transition| (transition.to, transition.rule))
-        .collect();
-    assert_eq!(
-        transitions,
-        [(Some(GroupState::Empty), "lazy-creation"), (None, "sweep")]
-    );
+    let transitions: Vec<_> =
+        transitions.iter().map(|transition| (transition.to, transition.rule)).collect();
+    assert_eq!(transitions, [(Some(GroupState::Empty), "lazy-creation"), (None, "sweep")]);
     let terms = inspect::terms(&reloaded, &"risk.limits".into());
     let terms: Vec<_> = terms
         .iter()
         .map(|term| (term.version, term.broker.as_deref(), term.reason.is_some()))
         .collect();
-    assert_eq!(
-        terms,
-        [
-            (Some(41), Some("kaas-1"), false),
-            (Some(42), Some("kaas-2"), true)
-        ]
-    );
+    assert_eq!(terms, [(Some(41), Some("kaas-1"), false), (Some(42), Some("kaas-2"), true)]);
 }
 
 #[test]
@@ -254,10 +216,7 @@ fn offsets_come_from_the_file_until_the_coordinator_loads_them() {
     let warm = offsets(&[json!({"client": "start", "id": "a", "group": "risk.limits"})]);
     let warnings = Vec::from_iter(warm.warnings.iter().map(|warning| warning.key.id));
     // A former coordinator still has the offsets.
-    assert_eq!(
-        (warm.rows, warnings),
-        (cold.rows, vec!["inspect-offsets-stale-cache"])
-    );
+    assert_eq!((warm.rows, warnings), (cold.rows, vec!["inspect-offsets-stale-cache"]));
 }
 
 #[test]
@@ -303,21 +262,14 @@ fn a_stable_group_names_the_member_that_will_time_out() {
                 Activity::Stalled,
                 "b is not polling. It exceeds max.poll.interval.ms in 300 s.",
             ),
-            (
-                "process",
-                Activity::Frozen,
-                "b sends no heartbeats. Its session expires in 44 s.",
-            ),
+            ("process", Activity::Frozen, "b sends no heartbeats. Its session expires in 44 s."),
         ] {
             let simulation = last(&two_consumers(
                 flavor,
                 &[json!({"at": 10_000, "client": "pause", "id": "b", "what": what})],
                 10_000,
             ));
-            assert_eq!(
-                inspect::waiting_for(&simulation, "search", 10_000).text(),
-                expected
-            );
+            assert_eq!(inspect::waiting_for(&simulation, "search", 10_000).text(), expected);
             let activities: Vec<_> = inspect::consumers(&simulation, "search")
                 .iter()
                 .map(|consumer| consumer.activity)
@@ -359,14 +311,9 @@ fn a_consumer_protocol_group_lists_its_members_like_a_classic_one() {
         (group.group_type(), group.state(), group.leader()),
         (GroupType::Consumer, GroupState::Stable, None)
     );
-    let [member] = group.members()[..] else {
-        panic!("expected one member")
-    };
+    let [member] = group.members()[..] else { panic!("expected one member") };
     let described = group.consumer_group().unwrap();
-    assert_eq!(
-        (member.id, &**member.client_id),
-        (&described.members[0].member_id, "a")
-    );
+    assert_eq!((member.id, &**member.client_id), (&described.members[0].member_id, "a"));
     assert!(inspect::session_ends(simulation.system(), "g").contains_key(member.id));
 }
 
@@ -378,10 +325,7 @@ fn a_kaas_group_stays_with_its_coordinator_until_a_broker_loads_the_move() {
         json!({"cluster": "recompute", "apply": []}),
     ]));
     let cluster = simulation.cluster();
-    assert_ne!(
-        cluster.coordinator_of("risk.limits").unwrap(),
-        "kaas-1".into()
-    );
+    assert_ne!(cluster.coordinator_of("risk.limits").unwrap(), "kaas-1".into());
     assert_eq!(cluster.coordinator("risk.limits"), Some("kaas-1"));
     assert_eq!(cluster.group_state("risk.limits"), Some(GroupState::Empty));
     assert!(cluster.resident_group_on("risk.limits", "kaas-0").is_none());
@@ -422,10 +366,7 @@ fn an_assignment_that_differs_from_the_assignor_is_reported() {
     let playback = play(json!({"steps": [join("a"), join("b"), sync]}), 3_000);
     assert_eq!(
         owner_reasons(&playback),
-        [
-            OwnerReason::Overridden("a".into()),
-            OwnerReason::Assignor(Why::Share)
-        ]
+        [OwnerReason::Overridden("a".into()), OwnerReason::Assignor(Why::Share)]
     );
 }
 
@@ -442,37 +383,16 @@ fn a_later_group_and_a_removed_broker_are_found() {
 
 #[test]
 fn pasted_ids_are_split_as_people_write_them() {
-    let ids = |ids: &[&str]| {
-        ids.iter()
-            .copied()
-            .map(Arc::from)
-            .collect::<Vec<Arc<str>>>()
-    };
-    for text in [
-        "a\r\n\r\n b \n",
-        "a, b",
-        "a b",
-        "a,\nb",
-        r#"["a", "b"]"#,
-        r#""a", "b""#,
-    ] {
+    let ids = |ids: &[&str]| ids.iter().copied().map(Arc::from).collect::<Vec<Arc<str>>>();
+    for text in ["a\r\n\r\n b \n", "a, b", "a b", "a,\nb", r#"["a", "b"]"#, r#""a", "b""#] {
         assert_eq!(inspect::parse_group_ids(text), ids(&["a", "b"]), "{text}");
     }
     assert_eq!(
         inspect::parse_group_ids("my group\n\" a,b \"\n7"),
         ids(&["my group", " a,b ", "7"])
     );
-    for text in [
-        "a, b,\nc, d",
-        "a;b\r\nc\td",
-        "a，b\nc、d",
-        "\"a\", \"b\",\n\"c\", d",
-    ] {
-        assert_eq!(
-            inspect::parse_group_ids(text),
-            ids(&["a", "b", "c", "d"]),
-            "{text}"
-        );
+    for text in ["a, b,\nc, d", "a;b\r\nc\td", "a，b\nc、d", "\"a\", \"b\",\n\"c\", d"] {
+        assert_eq!(inspect::parse_group_ids(text), ids(&["a", "b", "c", "d"]), "{text}");
     }
     let awkward = ids(&["x/y", "a, b/c", "my group/1", "\"q\"", "two\nlines", ""]);
     for count in 1..=awkward.len() {
@@ -484,9 +404,6 @@ fn pasted_ids_are_split_as_people_write_them() {
         |id| id == "old",
         Some(Default::default()),
     );
-    assert_eq!(
-        (split.new, split.duplicates, split.unstorable),
-        (ids(&["a"]), 2, ids(&["x/y"]))
-    );
+    assert_eq!((split.new, split.duplicates, split.unstorable), (ids(&["a"]), 2, ids(&["x/y"])));
     assert_eq!(inspect::ranges(&[0, 1, 2, 5]), "0–2, 5");
 }

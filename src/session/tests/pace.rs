@@ -106,14 +106,8 @@ fn ten_edits_of_a_review_play_for_at_most_50_s() {
 fn a_rolling_restart_is_one_edit_with_any_number_of_brokers() {
     for brokers in [2, 7, 16] {
         let scaled = after(&example(), [Edit::Scale(brokers)]);
-        let seen = watch(&mut begin(
-            &shown(&scaled, Systems::Both),
-            Edit::RollingRestart,
-        ));
-        assert!(
-            (3_000..=5_000 - PAGE_MS).contains(&seen.rest_ms),
-            "{brokers}: {seen:?}"
-        );
+        let seen = watch(&mut begin(&shown(&scaled, Systems::Both), Edit::RollingRestart));
+        assert!((3_000..=5_000 - PAGE_MS).contains(&seen.rest_ms), "{brokers}: {seen:?}");
     }
 }
 

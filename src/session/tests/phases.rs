@@ -36,21 +36,11 @@ fn phases_are_in_causal_order_and_can_be_walked_in_both_directions() {
         }
         let events = session.primary().playback().events();
         let index = |phase: &Phase| {
-            events
-                .iter()
-                .position(|event| Some(event) == phase.event.as_ref())
-                .unwrap()
+            events.iter().position(|event| Some(event) == phase.event.as_ref()).unwrap()
         };
-        assert!(
-            phases[1..].iter().map(index).is_sorted(),
-            "{name}: {kinds:?}"
-        );
+        assert!(phases[1..].iter().map(index).is_sorted(), "{name}: {kinds:?}");
         for (index, phase) in phases.iter().enumerate() {
-            assert_eq!(
-                (session.phase_index(), session.now()),
-                (Some(index), phase.at),
-                "{name}"
-            );
+            assert_eq!((session.phase_index(), session.now()), (Some(index), phase.at), "{name}");
             assert_eq!(session.phase_title(phase).is_some(), index > 0, "{name}");
             session.next_phase();
         }
@@ -93,18 +83,10 @@ fn unknown_names_in_the_file_are_reported_and_move_nothing() {
         file["consumerGroups"] = serde_json::json!([{"groupId": "serch", "broker": "kaas-0", "epoch": 1}, {"groupId": "serch", "broker": "kaas-1", "epoch": 1}]);
         file["consumerGroup"] = serde_json::json!([]);
     });
-    let Edit::WriteAssignment { text, .. } = &edit else {
-        unreachable!()
-    };
+    let Edit::WriteAssignment { text, .. } = &edit else { unreachable!() };
     let check = example().check_assignment(text).unwrap();
-    assert_eq!(
-        check.unknown_fields,
-        [("$.consumerGroup".to_owned(), Some("consumerGroups"))]
-    );
-    assert_eq!(
-        check.unknown_groups[0],
-        ("serch".into(), Some("search".into()))
-    );
+    assert_eq!(check.unknown_fields, [("$.consumerGroup".to_owned(), Some("consumerGroups"))]);
+    assert_eq!(check.unknown_groups[0], ("serch".into(), Some("search".into())));
     for broker in ["kaas-0", "kaas-1", "kaas-2"] {
         let edit = write(|file| {
             file["consumerGroups"] =
@@ -116,10 +98,7 @@ fn unknown_names_in_the_file_are_reported_and_move_nothing() {
 
 #[test]
 fn each_suggested_step_returns_to_its_phase_and_shows_an_affected_group() {
-    let session = after(
-        &example(),
-        [Edit::AddBroker(None), add_consumers("search", 1)],
-    );
+    let session = after(&example(), [Edit::AddBroker(None), add_consumers("search", 1)]);
     let steps = Vec::from_iter(session.suggested_phases().skip(1));
     assert_eq!(steps.len(), 7 + 6);
     for (index, (step, shown)) in steps.iter().enumerate() {
@@ -130,10 +109,7 @@ fn each_suggested_step_returns_to_its_phase_and_shows_an_affected_group() {
             (shown.phase_index(), shown.now()),
             "{step:?}"
         );
-        assert_eq!(
-            step.group.as_deref(),
-            Some(if index < 7 { "analytics" } else { "search" })
-        );
+        assert_eq!(step.group.as_deref(), Some(if index < 7 { "analytics" } else { "search" }));
     }
 }
 
@@ -155,13 +131,7 @@ fn a_session_that_expires_while_the_group_waits_for_a_batch_is_no_phase_and_no_w
 #[test]
 fn the_phase_that_writes_pins_has_their_number() {
     let session = after(&example(), [kill("kaas-1")]);
-    let titles = session
-        .phases()
-        .iter()
-        .filter_map(|phase| session.phase_title(phase));
+    let titles = session.phases().iter().filter_map(|phase| session.phase_title(phase));
     let titles = Vec::from_iter(titles.map(|title| title.text()));
-    assert!(
-        titles.contains(&"Controller writes v2, with 6 new pins".to_owned()),
-        "{titles:?}"
-    );
+    assert!(titles.contains(&"Controller writes v2, with 6 new pins".to_owned()), "{titles:?}");
 }

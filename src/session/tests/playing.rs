@@ -111,11 +111,7 @@ fn a_stride_stops_at_each_rebalance_in_both_directions() {
         session.step_back(Stride::Rebalance);
         stops.push(session.primary().position());
     }
-    assert_eq!(
-        stops.len(),
-        4 + 10 + 1,
-        "moved groups, initial groups, the start"
-    );
+    assert_eq!(stops.len(), 4 + 10 + 1, "moved groups, initial groups, the start");
     while let Some(stop) = stops.pop() {
         assert_eq!(session.primary().position(), stop);
         session.step(Stride::Rebalance);

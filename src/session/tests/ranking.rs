@@ -10,30 +10,19 @@ use crate::support::*;
 fn ranking(systems: Systems, edit: Edit) -> Answer {
     let session = after(&shown(&example(), systems), [edit]);
     let variations = session.protocol_variations(Some("billing"));
-    complete(session.ranking_answer("billing", &variations, async |job| {
-        job.and_then(Job::finish)
-    }))
-    .unwrap()
+    complete(session.ranking_answer("billing", &variations, async |job| job.and_then(Job::finish)))
+        .unwrap()
 }
 
 fn details(ranking: &Answer) -> String {
-    let all = ranking
-        .reason
-        .iter()
-        .chain(&ranking.limits)
-        .chain(&ranking.notes);
+    let all = ranking.reason.iter().chain(&ranking.limits).chain(&ranking.notes);
     all.map(|detail| detail.text()).collect()
 }
 
 /// The number of variations whose unconsumed time is known.
 fn measured(ranking: &Answer) -> usize {
     let mut rows = ranking.costs.hidden_rows.iter().chain(&ranking.costs.rows);
-    rows.next()
-        .unwrap()
-        .values
-        .iter()
-        .filter(|value| value.number.is_some())
-        .count()
+    rows.next().unwrap().values.iter().filter(|value| value.number.is_some()).count()
 }
 
 #[test]
@@ -111,10 +100,7 @@ fn a_winner_that_loses_with_varying_batches_is_named_with_that_condition() {
 
 #[test]
 fn the_offered_edit_tells_level_variations_apart_and_a_slow_takeover_reverses_the_winner() {
-    let start = after(
-        &Session::empty().unwrap(),
-        [add_groups("g", NewGroups::Consumers(2))],
-    );
+    let start = after(&Session::empty().unwrap(), [add_groups("g", NewGroups::Consumers(2))]);
     let headline = |session: &Session, variations: &[_]| {
         let ranking =
             session.ranking_answer("g", variations, async |job| job.and_then(Job::finish));
@@ -137,10 +123,7 @@ fn the_offered_edit_tells_level_variations_apart_and_a_slow_takeover_reverses_th
     assert_eq!(redone.actions(), slow.actions());
     let once = after(&undone, [add_consumers("g", 1)]);
     let twice = after(&once, [add_consumers("g", 1)]);
-    assert_eq!(
-        twice.undo().unwrap().finish().unwrap().actions(),
-        once.actions()
-    );
+    assert_eq!(twice.undo().unwrap().finish().unwrap().actions(), once.actions());
     let winner = headline(&slow, &protocols);
     assert!(winner.starts_with("Cooperative interrupts"), "{winner}");
 }

@@ -53,44 +53,20 @@ const CLAIMS: &[(&str, Undo)] = &[
     ("only in memory", Undo::Failover),
     ("replaced their file", Undo::Failover),
     (" batch", Undo::Named("pollMs", 0)),
-    (
-        "autoCommitIntervalMs",
-        Undo::Named("autoCommitIntervalMs", 100),
-    ),
-    (
-        "for max.poll.interval.ms",
-        Undo::Named("maxPollIntervalMs", 18_000),
-    ),
+    ("autoCommitIntervalMs", Undo::Named("autoCommitIntervalMs", 100)),
+    ("for max.poll.interval.ms", Undo::Named("maxPollIntervalMs", 18_000)),
     ("rebalance timeout", Undo::All("maxPollIntervalMs", "18000")),
     ("session expired", Undo::All("sessionTimeoutMs", "7000")),
     ("at the start", Undo::Peers),
     (" session.timeout.ms", Undo::All("sessionTimeoutMs", "7000")),
-    (
-        "for session.timeout.ms",
-        Undo::Named("sessionTimeoutMs", 7_000),
-    ),
-    (
-        "(heartbeat.interval.ms",
-        Undo::All("heartbeatIntervalMs", "170"),
-    ),
+    ("for session.timeout.ms", Undo::Named("sessionTimeoutMs", 7_000)),
+    ("(heartbeat.interval.ms", Undo::All("heartbeatIntervalMs", "170")),
     ("metadata.max.age.ms", Undo::All("metadataMaxAgeMs", "700")),
     ("cooperative", Undo::All("assignor", "\"range\"")),
-    (
-        "auto.offset.reset",
-        Undo::All("autoOffsetReset", "\"earliest\""),
-    ),
-    (
-        "consumer.session.timeout.ms",
-        Undo::Brokers("groupConsumerSessionTimeoutMs", 6_000),
-    ),
-    (
-        "consumer.heartbeat.interval.ms",
-        Undo::Brokers("groupConsumerHeartbeatIntervalMs", 170),
-    ),
-    (
-        "initial.rebalance.delay.ms",
-        Undo::Brokers("groupInitialRebalanceDelayMs", 0),
-    ),
+    ("auto.offset.reset", Undo::All("autoOffsetReset", "\"earliest\"")),
+    ("consumer.session.timeout.ms", Undo::Brokers("groupConsumerSessionTimeoutMs", 6_000)),
+    ("consumer.heartbeat.interval.ms", Undo::Brokers("groupConsumerHeartbeatIntervalMs", 170)),
+    ("initial.rebalance.delay.ms", Undo::Brokers("groupInitialRebalanceDelayMs", 0)),
 ];
 
 /// Seeds in which a second cause does the harm without the obvious one.
@@ -125,9 +101,9 @@ fn without(file: &Value, undo: Undo, sentence: &str) -> Value {
                 !spared.contains(&subject(step))
             });
         }
-        Undo::Named(key, value) => starts
-            .filter(|step| is_named(step))
-            .for_each(|step| step[key] = json!(value)),
+        Undo::Named(key, value) => {
+            starts.filter(|step| is_named(step)).for_each(|step| step[key] = json!(value))
+        }
         Undo::All(key, value) => starts.for_each(|step| step[key] = value.parse().unwrap()),
         Undo::Brokers(key, value) => file["config"][key] = json!(value),
         Undo::Peers => steps.retain(|step| step["id"] != "c1" && step["id"] != "c2"),
@@ -166,13 +142,12 @@ fn relieves(file: &Value, edited: &Value, end: u64, is_open: bool) -> bool {
     let [before, after] = [file, edited].map(|file| pauses(&play(file, end)));
     let told = before.iter().filter(|time| !is_open || time.end == end);
     let longest = told.clone().map(length).max();
-    told.filter(|time| Some(length(time)) == longest)
-        .any(|told| {
-            let share =
-                |time: &Range<u64>| length(&(time.start.max(told.start)..time.end.min(told.end)));
-            let [before, after] = [&before, &after].map(|times| times.iter().map(share));
-            after.clone().max() < longest || after.sum::<u64>() < before.sum()
-        })
+    told.filter(|time| Some(length(time)) == longest).any(|told| {
+        let share =
+            |time: &Range<u64>| length(&(time.start.max(told.start)..time.end.min(told.end)));
+        let [before, after] = [&before, &after].map(|times| times.iter().map(share));
+        after.clone().max() < longest || after.sum::<u64>() < before.sum()
+    })
 }
 
 /// The times in which a partition has no running owner, once it has had one or was added.
@@ -183,10 +158,7 @@ fn pauses(last: &Simulation) -> Vec<Range<u64>> {
         match entry {
             Entry::Topics(topics) if *at > 0 => known.extend(0..topics.counts["t"] as i32),
             Entry::Owned(consumer, owned) => {
-                let read = owned
-                    .partitions
-                    .iter()
-                    .filter(|_| owned.status.is_processing);
+                let read = owned.partitions.iter().filter(|_| owned.status.is_processing);
                 let read = Vec::from_iter(read.map(|one| one.partition));
                 known.extend(read.clone());
                 consumers.insert(consumer, read);
@@ -302,25 +274,13 @@ fn of_two_equal_pauses_the_first_is_explained() {
 #[test]
 fn the_reason_names_what_has_ended_the_pause() {
     for (seed, words) in [
-        (
-            840_128,
-            "c0 crashed, so the coordinator waited for the rebalance timeout",
-        ),
-        (
-            840_487,
-            "c0 crashed, so the coordinator waited for the rebalance timeout",
-        ),
+        (840_128, "c0 crashed, so the coordinator waited for the rebalance timeout"),
+        (840_487, "c0 crashed, so the coordinator waited for the rebalance timeout"),
         (840_336, "c0 crashed, and kaas kept the rebalance open"),
         (841_117, "That pause was at the start"),
     ] {
         let session = open(&incidents::scenario(seed).to_string());
-        let reason = session
-            .headline(None)
-            .unwrap()
-            .answer
-            .reason
-            .unwrap()
-            .text();
+        let reason = session.headline(None).unwrap().answer.reason.unwrap().text();
         assert!(reason.starts_with(words), "{seed}: {reason}");
     }
 }
@@ -381,10 +341,7 @@ fn the_harm_shrinks_without_the_cause_that_the_reason_names() {
     };
     every_seed(50, &mut judge);
     // A chosen range of seeds is counted by itself.
-    if ["FROM", "SEED"]
-        .iter()
-        .all(|name| std::env::var(name).is_err())
-    {
+    if ["FROM", "SEED"].iter().all(|name| std::env::var(name).is_err()) {
         RIVAL_CAUSES.iter().for_each(|seed| judge(*seed, false));
     }
     println!("{counts:?}");

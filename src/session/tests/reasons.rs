@@ -67,13 +67,8 @@ fn after_static(
     command: Option<&str>,
     next: Option<&str>,
 ) -> String {
-    let member = |at, id, instance| {
-        start(
-            at,
-            id,
-            &merged(json!({"groupInstanceId": instance}), protocol),
-        )
-    };
+    let member =
+        |at, id, instance| start(at, id, &merged(json!({"groupInstanceId": instance}), protocol));
     let mut steps = vec![member(0, "a", "pod-a"), member(0, "b", "pod-b")];
     steps.extend(command.map(|command| client(30_000, command, "a")));
     steps.extend(next.map(|instance| member(40_000, "next", instance)));
@@ -93,10 +88,7 @@ fn a_static_member_is_named_with_what_took_its_place() {
             for (next, successor) in [
                 (None, "No consumer took its place under that id."),
                 (Some("pod-x"), "next started without that id"),
-                (
-                    Some("pod-a"),
-                    "Its partitions waited until next started with that id.",
-                ),
+                (Some("pod-a"), "Its partitions waited until next started with that id."),
             ] {
                 let text = after_static("kafka", &protocol, Some(command), next);
                 if (command, next) == ("crash", Some("pod-a")) && protocol["assignor"].is_null() {
@@ -118,10 +110,7 @@ fn kaas_replaces_no_static_member_whatever_the_id() {
         for next in ["pod-a", "pod-x"] {
             let text = after_static("kaas", &json!({}), Some(command), Some(next));
             assert_says(&text, "a is a static member");
-            assert_says(
-                &text,
-                "kaas does not replace static members, so next joined",
-            );
+            assert_says(&text, "kaas does not replace static members, so next joined");
         }
     }
 }
@@ -140,16 +129,10 @@ fn a_member_that_is_dynamic_or_leaves_is_not_called_static() {
     for flavor in BOTH {
         for (settings, step) in [
             (json!({"count": 2}), client(31_000, "crash", "c-0")),
-            (
-                json!({"count": 2, "groupInstanceId": "pod"}),
-                leaves.clone(),
-            ),
+            (json!({"count": 2, "groupInstanceId": "pod"}), leaves.clone()),
         ] {
             let text = reason(flavor, &[start(0, "c", &settings), step]);
-            assert!(
-                text.starts_with("c-0 ") && !text.contains("static"),
-                "{text}"
-            );
+            assert!(text.starts_with("c-0 ") && !text.contains("static"), "{text}");
         }
     }
 }
@@ -160,10 +143,7 @@ fn assignors_that_do_not_overlap_are_named_in_both_systems() {
         for (old, new) in [
             (vec!["range"], vec!["cooperative-sticky"]),
             (vec!["cooperative-sticky"], vec!["roundrobin"]),
-            (
-                vec!["range", "roundrobin"],
-                vec!["sticky", "cooperative-sticky"],
-            ),
+            (vec!["range", "roundrobin"], vec!["sticky", "cooperative-sticky"]),
         ] {
             let steps = [
                 start(0, "old", &json!({"count": 2, "assignor": old})),
@@ -174,10 +154,7 @@ fn assignors_that_do_not_overlap_are_named_in_both_systems() {
                 &text,
                 &format!("new offers only {new}, and the group supports only {old}."),
             );
-            assert_eq!(
-                text.contains("kaas completed the rebalance"),
-                flavor == "kaas"
-            );
+            assert_eq!(text.contains("kaas completed the rebalance"), flavor == "kaas");
         }
     }
 }
@@ -187,12 +164,7 @@ fn a_refusal_under_kip_848_names_its_setting() {
     let [classic, _, consumer] = protocols();
     let remote = merged(json!({"remoteAssignor": "sticky"}), &consumer);
     for (policy, old, new, words) in [
-        (
-            "bidirectional",
-            &consumer,
-            &remote,
-            "group.remote.assignor is sticky",
-        ),
+        ("bidirectional", &consumer, &remote, "group.remote.assignor is sticky"),
         (
             "disabled",
             &consumer,
@@ -230,24 +202,9 @@ fn an_eager_rebalance_says_what_it_revoked_whatever_started_it() {
         for assignor in ["range", "roundrobin", "cooperative-sticky"] {
             let settings = |topics: &[&str]| json!({"assignor": assignor, "topics": topics, "metadataMaxAgeMs": 20_000});
             for (topics, trigger, members, revoked) in [
-                (
-                    &["t"][..],
-                    subscribe(31_000, "c-0", &["t", "u"]),
-                    3,
-                    "6 partitions of t",
-                ),
-                (
-                    &["t"],
-                    start(31_000, "new", &settings(&["t"])),
-                    3,
-                    "6 partitions of t",
-                ),
-                (
-                    &["t"],
-                    client(31_000, "stop", "c-0"),
-                    2,
-                    "4 partitions of t",
-                ),
+                (&["t"][..], subscribe(31_000, "c-0", &["t", "u"]), 3, "6 partitions of t"),
+                (&["t"], start(31_000, "new", &settings(&["t"])), 3, "6 partitions of t"),
+                (&["t"], client(31_000, "stop", "c-0"), 2, "4 partitions of t"),
                 (&["t"], expansion.clone(), 3, "6 partitions of t"),
                 (&["t", "u"], deletion.clone(), 3, "8 partitions of t and u"),
             ] {
@@ -297,11 +254,7 @@ fn expired_offsets_are_named_under_each_reset_policy() {
     }
     for policy in ["earliest", "latest"] {
         let steps = [
-            start(
-                0,
-                "r",
-                &json!({"topics": ["t", "u"], "autoOffsetReset": policy}),
-            ),
+            start(0, "r", &json!({"topics": ["t", "u"], "autoOffsetReset": policy})),
             subscribe(60_000, "r", &["t"]),
             subscribe(1_500_000, "r", &["t", "u"]),
         ];
@@ -318,11 +271,7 @@ fn a_consumer_that_may_not_reset_says_why_it_stopped() {
         let steps = [
             start(0, "r", &json!({})),
             client(30_000, "stop", "r"),
-            start(
-                40_000,
-                "r",
-                &json!({"topics": ["t", "u"], "autoOffsetReset": "none"}),
-            ),
+            start(40_000, "r", &json!({"topics": ["t", "u"], "autoOffsetReset": "none"})),
         ];
         assert_says(&reason(flavor, &steps), "r found no valid committed offset");
     }
@@ -331,26 +280,15 @@ fn a_consumer_that_may_not_reset_says_why_it_stopped() {
 #[test]
 fn each_change_of_a_topic_is_named_by_its_own_step() {
     let step = |command, topic, partitions| json!({"cluster": command, "topic": topic, "partitions": partitions});
-    let create = (
-        step("createTopic", "v", 1),
-        "Created topic v",
-        "Topic v is created.",
-    );
-    let again = (
-        step("createTopic", "u", 2),
-        "Created topic u",
-        "Topic u is created.",
-    );
+    let create = (step("createTopic", "v", 1), "Created topic v", "Topic v is created.");
+    let again = (step("createTopic", "u", 2), "Created topic u", "Topic u is created.");
     let expand = (
         step("addPartitions", "t", 8),
         "Added partitions to topic t",
         "Partitions are added to topic t.",
     );
-    let delete = (
-        json!({"cluster": "deleteTopic", "topic": "u"}),
-        "Deleted topic u",
-        "Topic u is deleted.",
-    );
+    let delete =
+        (json!({"cluster": "deleteTopic", "topic": "u"}), "Deleted topic u", "Topic u is deleted.");
     for flavor in BOTH {
         for series in [
             [&create, &expand],

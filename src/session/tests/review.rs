@@ -71,21 +71,11 @@ fn comparisons_of_the_example_match_the_golden_file() {
             .concat()
             .into_iter()
             .map(|line| format!("> {}\n", line.whole().unwrap().text()));
-        own.markdown(
-            1,
-            if own.changes.len() > 1 {
-                &pictures
-            } else {
-                &[]
-            },
-            Locale::English,
-        ) + "\n"
+        own.markdown(1, if own.changes.len() > 1 { &pictures } else { &[] }, Locale::English)
+            + "\n"
             + &String::from_iter(lines)
     });
-    golden(
-        "snapshots/design-reviews.md",
-        &Vec::from_iter(all).join("\n"),
-    );
+    golden("snapshots/design-reviews.md", &Vec::from_iter(all).join("\n"));
 }
 
 #[test]
@@ -120,26 +110,14 @@ fn design_that_breaks_a_guarantee_is_not_called_a_repair() {
     );
     assert!(conclusion("commitCheck=member").contains("except with assign()"));
     assert!(conclusion("offsetsLoad=always").ends_with("in every situation that was searched"));
-    assert!(
-        of("offsetsLoad=always")
-            .reason()
-            .unwrap()
-            .text()
-            .contains("one more read")
-    );
+    assert!(of("offsetsLoad=always").reason().unwrap().text().contains("one more read"));
 }
 
 #[test]
 fn a_repair_names_the_guarantees_that_it_leaves_broken() {
-    let left = of("offsetsLoad=always")
-        .differences
-        .iter()
-        .filter(|own| own.side == Side::Same);
+    let left = of("offsetsLoad=always").differences.iter().filter(|own| own.side == Side::Same);
     let ids = Vec::from_iter(left.filter_map(|own| own.subject));
-    assert!(
-        ids.len() == 4 && ids.contains(&"transaction-is-stored"),
-        "{ids:?}"
-    );
+    assert!(ids.len() == 4 && ids.contains(&"transaction-is-stored"), "{ids:?}");
 }
 
 #[test]
@@ -151,10 +129,7 @@ fn the_gate_fails_only_for_what_is_worse_than_in_kaas() {
         ("placement=rendezvous", Some("upgrade")),
         (BUNDLE, Some("idle-brokers")),
     ] {
-        let worse = of(rules)
-            .differences
-            .iter()
-            .find(|own| own.side == Side::Worse);
+        let worse = of(rules).differences.iter().find(|own| own.side == Side::Worse);
         assert_eq!(
             (worse.map(|own| own.code), of(rules).gate().exit_code),
             (first, first.is_some().into()),
@@ -165,16 +140,10 @@ fn the_gate_fails_only_for_what_is_worse_than_in_kaas() {
 
 #[test]
 fn a_change_that_another_overrides_causes_nothing() {
-    let (cluster, rules) = (
-        old_example(),
-        "offsetsLoad=always fallback=by-id placement=rendezvous",
-    );
+    let (cluster, rules) =
+        (old_example(), "offsetsLoad=always fallback=by-id placement=rendezvous");
     let comparison = compare(&mut Review::new(&cluster), &cluster, rules);
-    let rows = comparison
-        .events
-        .iter()
-        .flat_map(|event| &event.rows)
-        .flat_map(|row| &row.causes);
+    let rows = comparison.events.iter().flat_map(|event| &event.rows).flat_map(|row| &row.causes);
     let listed = comparison.differences.iter().flat_map(|own| &own.causes);
     let causes =
         std::collections::BTreeSet::from_iter(rows.chain(listed).map(|change| change.rule));
@@ -187,10 +156,7 @@ fn stale_cache_is_named_although_no_event_returns_a_group() {
     let rules = "offsetsLoad=if-uncached failoverPin=fallback";
     let comparison = compare(&mut Review::new(&cluster), &cluster, rules);
     let conclusion = comparison.conclusion.unwrap().text();
-    assert!(
-        conclusion.contains("still lost if the group returns"),
-        "{conclusion}"
-    );
+    assert!(conclusion.contains("still lost if the group returns"), "{conclusion}");
 }
 
 #[test]
@@ -198,11 +164,7 @@ fn events_that_did_not_happen_show_no_repair() {
     let cluster = open(
         r#"{"scenario": 1, "name": "empty", "title": "No groups", "flavor": "kaas", "clock": "auto", "steps": [{"cluster": "recompute"}]}"#,
     );
-    let comparison = compare(
-        &mut Review::new(&cluster),
-        &cluster,
-        "offsetsLoad=if-uncached",
-    );
+    let comparison = compare(&mut Review::new(&cluster), &cluster, "offsetsLoad=if-uncached");
     assert!(comparison.events[0].problem.is_some());
     assert_eq!(comparison.gate().exit_code, 2);
     let conclusion = comparison.conclusion.unwrap().text();
@@ -211,28 +173,13 @@ fn events_that_did_not_happen_show_no_repair() {
 
 #[test]
 fn pinning_to_the_fallback_leaves_a_broker_empty_after_a_rolling_restart() {
-    let idle = row(
-        of("failoverPin=fallback"),
-        Event::RollingRestart,
-        Metric::IdleBrokers,
-    );
-    assert_eq!(
-        idle.values.each_ref().map(|value| value.amount.number),
-        [Some(0), Some(1)]
-    );
+    let idle = row(of("failoverPin=fallback"), Event::RollingRestart, Metric::IdleBrokers);
+    assert_eq!(idle.values.each_ref().map(|value| value.amount.number), [Some(0), Some(1)]);
 }
 
 #[test]
 fn rendezvous_moves_fewer_groups_but_its_upgrade_is_a_hazard() {
-    let disputed = |rules| {
-        of(rules)
-            .upgrade
-            .as_ref()
-            .unwrap()
-            .1
-            .text()
-            .contains("disagree")
-    };
+    let disputed = |rules| of(rules).upgrade.as_ref().unwrap().1.text().contains("disagree");
     assert!(disputed("placement=rendezvous"));
     assert!(!disputed("offsetsLoad=after-move"));
     let moves = row(of("placement=rendezvous"), Event::AddBroker, Metric::Moves);
@@ -246,10 +193,7 @@ fn each_difference_of_a_bundle_names_its_change() {
         Vec::from_iter(causes.iter().map(|change| change.rule))
     };
     assert_eq!(causes(Event::Crash, Metric::OffsetsAtRisk), ["offsetsLoad"]);
-    assert_eq!(
-        causes(Event::RollingRestart, Metric::IdleBrokers),
-        ["failoverPin"]
-    );
+    assert_eq!(causes(Event::RollingRestart, Metric::IdleBrokers), ["failoverPin"]);
 }
 
 #[test]
@@ -267,10 +211,7 @@ fn first_event_is_known_before_the_others_and_before_any_search() {
 fn on_a_snapshot_a_broker_may_have_had_the_group_before() {
     let cluster = before("runs/kaas-pod-deleted-1.tar.gz");
     let mut review = Review::new(&cluster);
-    for (rules, loses) in [
-        ("offsetsLoad=if-uncached", true),
-        ("offsetsLoad=after-move", false),
-    ] {
+    for (rules, loses) in [("offsetsLoad=if-uncached", true), ("offsetsLoad=after-move", false)] {
         let comparison = compare(&mut review, &cluster, rules);
         let at_risk = number(&comparison, Event::Crash, Metric::OffsetsAtRisk);
         assert_eq!((at_risk > 0, &comparison.legend), (loses, &None), "{rules}");
@@ -297,10 +238,7 @@ fn no_known_bad_rule_is_an_unqualified_gain() {
         let conclusion = comparison.conclusion.as_ref().unwrap().text();
         let has = |side| comparison.differences.iter().any(|own| own.side == side);
         let is_repair = conclusion.contains("keeps the");
-        assert!(
-            !is_repair && (has(Side::Worse) || !has(Side::Better)),
-            "{variant}: {conclusion}"
-        );
+        assert!(!is_repair && (has(Side::Worse) || !has(Side::Better)), "{variant}: {conclusion}");
         assert_ne!(comparison.gate().exit_code, 0, "{variant}");
         conclusions += &format!("{rule}={variant}: {conclusion}\n");
     }
@@ -321,18 +259,14 @@ fn labels(shares: &Shares) -> Vec<String> {
 }
 
 fn shares(rules: &str, population: Population) -> Shares {
-    Shares::of(&redesigned(&old_example(), rules), population)
-        .unwrap()
-        .unwrap()
+    Shares::of(&redesigned(&old_example(), rules), population).unwrap().unwrap()
 }
 
 /// Real brokers had 24/14/22, 24/0/36 during and after the crash, and 0/22/38 after a rolling restart.
 #[test]
 fn groups_that_stay_on_their_fallback_leave_a_broker_empty() {
     let all = shares("failoverPin=fallback", Population::Generated);
-    let [kaas, own] = &labels(&all)[..] else {
-        panic!("{all:?}")
-    };
+    let [kaas, own] = &labels(&all)[..] else { panic!("{all:?}") };
     assert_eq!(kaas, "33/34/33 33/down/68! 33/34/33 33/34/33");
     assert_eq!(own, "33/34/33 33/down/68! 33/0!/68! 0!/33/68!");
     let notes = all.designs[1].1[3].notes.iter();
@@ -354,19 +288,13 @@ fn a_design_that_changes_scaling_most_shows_scaling() {
 
 #[test]
 fn the_bars_of_the_clusters_own_groups_agree_with_its_simulation() {
-    for rules in [
-        "placement=rendezvous",
-        "fallback=by-id",
-        "failoverPin=fallback",
-    ] {
+    for rules in ["placement=rendezvous", "fallback=by-id", "failoverPin=fallback"] {
         let all = shares(rules, Population::Own);
         let mut stages = vec![(1, Event::Crash)];
         if all.event == Event::AddBroker {
             stages.extend([(2, Event::AddBroker), (3, Event::RemoveBroker)]);
         }
-        for ((index, event), side) in stages
-            .into_iter()
-            .flat_map(|stage| [(stage, 0), (stage, 1)])
+        for ((index, event), side) in stages.into_iter().flat_map(|stage| [(stage, 0), (stage, 1)])
         {
             let bars = all.designs[side].1[index].bars.iter();
             let simulated = |measure| row(of(rules), event, measure).values[side].amount.number;
@@ -388,10 +316,8 @@ fn the_bars_of_the_clusters_own_groups_agree_with_its_simulation() {
 fn a_situation_that_is_played_on_the_cluster_loses_offsets_where_its_cell_says() {
     let mut review = Review::new(&old_example());
     for rules in ["", "offsetsLoad=if-uncached", "offsetsLoad=always"] {
-        let (table, cluster) = (
-            compare(&mut review, &old_example(), rules).table,
-            redesigned(&old_example(), rules),
-        );
+        let (table, cluster) =
+            (compare(&mut review, &old_example(), rules).table, redesigned(&old_example(), rules));
         for situation in [Situation::FirstCommit, Situation::Return] {
             let mut played = cluster
                 .watch(&review.script_of_loss(situation).unwrap())
@@ -402,11 +328,7 @@ fn a_situation_that_is_played_on_the_cluster_loses_offsets_where_its_cell_says()
             let conclusion = played.headline(None).unwrap().answer.conclusion.text();
             let has_loss = conclusion.contains("committed offsets");
             let cell = table.columns[table.chosen].outcome(situation).unwrap();
-            assert_eq!(
-                has_loss,
-                cell.loss.is_some(),
-                "{rules} {situation:?}: {conclusion}"
-            );
+            assert_eq!(has_loss, cell.loss.is_some(), "{rules} {situation:?}: {conclusion}");
         }
     }
 }

@@ -33,10 +33,7 @@ fn every_scenario_opens_whole_and_saves_with_its_expectations() {
         );
         let playback = Playback::new(scenario, session.end()).unwrap();
         assert!(session.primary().events() == playback.events(), "{name}");
-        assert!(
-            restored(&session).primary().events() == playback.events(),
-            "{name}"
-        );
+        assert!(restored(&session).primary().events() == playback.events(), "{name}");
     }
 }
 
@@ -45,10 +42,7 @@ fn an_edit_that_is_stored_before_it_is_simulated_still_settles() {
     let job = example().edit(&add_consumers("orders", 1)).unwrap();
     let text = serde_json::to_string(&job.to_record()).unwrap();
     let session = job.finish().unwrap();
-    let copy = Session::restore(
-        serde_json::from_str(&text).unwrap(),
-        session.files().clone(),
-    );
+    let copy = Session::restore(serde_json::from_str(&text).unwrap(), session.files().clone());
     assert!(session.end() > example().end());
     assert_eq!(copy.unwrap().finish().unwrap().now(), session.end());
 }
@@ -61,26 +55,15 @@ fn a_position_from_a_model_with_other_frames_opens_after_everything_at_its_time(
         let mut record = serde_json::to_value(session.to_record()).unwrap();
         (record["now"], record["stop"]) = (killed_at.into(), stop.into());
         let record = serde_json::from_str(&record.to_string()).unwrap();
-        let copy = Session::restore(record, session.files().clone())
-            .unwrap()
-            .finish()
-            .unwrap();
+        let copy = Session::restore(record, session.files().clone()).unwrap().finish().unwrap();
         assert_eq!(copy.now(), killed_at);
-        assert_eq!(
-            copy.primary().simulation().cluster().live_brokers().len(),
-            2
-        );
+        assert_eq!(copy.primary().simulation().cluster().live_brokers().len(), 2);
     }
 }
 
 #[test]
 fn a_saved_file_reopens_with_its_undo_steps() {
-    let edits = [
-        kill("kaas-1"),
-        Edit::Wait(700),
-        add_consumers("search", 2),
-        Edit::Scale(5),
-    ];
+    let edits = [kill("kaas-1"), Edit::Wait(700), add_consumers("search", 2), Edit::Scale(5)];
     let mut session = after(&example(), edits);
     let mut reopened = open(&session.to_scenario("Mine").unwrap());
     while session.can_undo() {
@@ -88,20 +71,14 @@ fn a_saved_file_reopens_with_its_undo_steps() {
         // A file has the time of each action, and not the end before it.
         let at = session.actions().last().unwrap().at;
         (session, reopened) = (undone(&session), undone(&reopened));
-        assert_eq!(
-            (reopened.actions(), reopened.end()),
-            (session.actions(), at)
-        );
+        assert_eq!((reopened.actions(), reopened.end()), (session.actions(), at));
     }
     assert!(!reopened.can_undo());
 }
 
 #[test]
 fn a_saved_file_translates_with_its_elections() {
-    let session = after(
-        &example(),
-        [kill("kaas-1"), Edit::Drain("kaas-2".into()), Edit::Scale(4)],
-    );
+    let session = after(&example(), [kill("kaas-1"), Edit::Drain("kaas-2".into()), Edit::Scale(4)]);
     let saved = scenario::parse(&session.to_scenario("Mine").unwrap()).unwrap();
     let kafka = shown(&session, Systems::Kafka);
     let twin = Playback::new(scenario::translate(&saved).unwrap().scenario, kafka.end()).unwrap();
@@ -136,10 +113,7 @@ fn random_sessions_reopen() {
             // The first action is the one with which every session starts.
             tally.count_if(Rule::ActionsAreRestored, session.actions().len() > 1);
             tally.count_if(Rule::BothSystemsAreRestored, session.runs().len() > 1);
-            assert_eq!(
-                (copy.now(), copy.actions()),
-                (session.now(), session.actions())
-            );
+            assert_eq!((copy.now(), copy.actions()), (session.now(), session.actions()));
             for (copy, run) in copy.runs().iter().zip(session.runs()) {
                 assert!(copy.events() == run.events());
                 assert_eq!(copy.scene(), run.scene());
@@ -163,11 +137,7 @@ fn assert_same_run(session: &Session, text: &str) {
     let is_kept = |event: &&Event| {
         !matches!(
             event.what,
-            EventKind::Answered {
-                api: Some(ApiKey::Heartbeat),
-                error: ErrorCode::None,
-                ..
-            }
+            EventKind::Answered { api: Some(ApiKey::Heartbeat), error: ErrorCode::None, .. }
         )
     };
     assert!(report.events.iter().filter(is_kept).eq(events));
@@ -176,10 +146,7 @@ fn assert_same_run(session: &Session, text: &str) {
 
 fn restored(session: &Session) -> Session {
     let text = serde_json::to_string(&session.to_record()).unwrap();
-    let job = Session::restore(
-        serde_json::from_str(&text).unwrap(),
-        session.files().clone(),
-    );
+    let job = Session::restore(serde_json::from_str(&text).unwrap(), session.files().clone());
     job.unwrap().finish().unwrap()
 }
 
@@ -187,10 +154,7 @@ fn act(mut session: Session, random: &mut Random) -> Session {
     match random.below(16) {
         0 => return undone(&session),
         1 => {
-            return shown(
-                &session,
-                random.one_of(&[Systems::Kaas, Systems::Kafka, Systems::Both]),
-            );
+            return shown(&session, random.one_of(&[Systems::Kaas, Systems::Kafka, Systems::Both]));
         }
         2 => session.seek_time(random.below(session.end() + 1)),
         3 => session.step_back(Stride::State),
@@ -210,17 +174,8 @@ fn act(mut session: Session, random: &mut Random) -> Session {
 
 fn random_edit(session: &Session, random: &mut Random) -> Edit {
     let broker = random.one_of(&["kaas-0", "kaas-1", "kaas-2", "kaas-3"]);
-    let group = random.one_of(&[
-        "search",
-        "orders",
-        "__proto__",
-        "",
-        "?",
-        "$any",
-        "a/b",
-        "👩‍🚀",
-        "q\"\\\n",
-    ]);
+    let group =
+        random.one_of(&["search", "orders", "__proto__", "", "?", "$any", "a/b", "👩‍🚀", "q\"\\\n"]);
     let client = random.one_of(&["search-1", "search-2", "orders-1"]);
     let index = random.below(5) as usize;
     match random.below(24) {
@@ -232,30 +187,18 @@ fn random_edit(session: &Session, random: &mut Random) -> Edit {
         6 => Edit::MoveController(broker.into()),
         7 | 8 => add_groups(
             group,
-            random.one_of(&[
-                NewGroups::Consumers(1),
-                NewGroups::Empty,
-                NewGroups::Inactive,
-            ]),
+            random.one_of(&[NewGroups::Consumers(1), NewGroups::Empty, NewGroups::Inactive]),
         ),
         9 => Edit::RemoveGroups(ids(group)),
-        10 => Edit::CreateTopic {
-            topic: "t".into(),
-            partitions: 2,
-        },
+        10 => Edit::CreateTopic { topic: "t".into(), partitions: 2 },
         11 => Edit::DeleteTopic("events".into()),
         12 => consumer(client, Command::Crash),
         13 => consumer(client, Command::Pause(Pause::Process)),
-        14 => Edit::RestartConsumer {
-            id: client.into(),
-            settings: None,
-        },
+        14 => Edit::RestartConsumer { id: client.into(), settings: None },
         15 => pin(group, random.one_of(&[None, Some(broker)])),
         16 => write(random.one_of(&[&assignment(session), "torn"]), index > 2),
         17 => Edit::SetManual(!session.is_manual()),
-        18 => random
-            .one_of(&[&Edit::Recompute, &Edit::Read(None), &Edit::Sweep])
-            .clone(),
+        18 => random.one_of(&[&Edit::Recompute, &Edit::Read(None), &Edit::Sweep]).clone(),
         19 => {
             let chosen = random.one_of(RULES);
             rule(chosen.id, random.one_of(chosen.variants))
@@ -265,9 +208,6 @@ fn random_edit(session: &Session, random: &mut Random) -> Edit {
         ),
         21 => Edit::Wait(random.below(9_000)),
         22 => Edit::RemoveAction(index),
-        _ => Edit::MoveAction {
-            index,
-            at: random.below(40_000),
-        },
+        _ => Edit::MoveAction { index, at: random.below(40_000) },
     }
 }

@@ -16,10 +16,7 @@ fn titles(session: &Session) -> Vec<String> {
 fn only_the_current_action_opens_into_its_phases() {
     let session = after(&example(), [Edit::AddBroker(None), kill("kaas-1")]);
     let all = titles(&session);
-    assert_eq!(
-        all[..3],
-        ["Add kaas-3", "Kill kaas-1", "-Controller notices"]
-    );
+    assert_eq!(all[..3], ["Add kaas-3", "Kill kaas-1", "-Controller notices"]);
     assert_eq!(session.story().current, Some(all.len() - 1));
     assert_eq!(titles(&example()), [""; 0]);
 }
@@ -27,12 +24,8 @@ fn only_the_current_action_opens_into_its_phases() {
 #[test]
 fn a_rolling_restart_opens_one_broker_at_a_time() {
     let mut session = after(&example(), [Edit::RollingRestart]);
-    let closed = [
-        "Rolling restart of 3 brokers",
-        "-Restart kaas-2",
-        "-Restart kaas-1",
-        "-Restart kaas-0",
-    ];
+    let closed =
+        ["Rolling restart of 3 brokers", "-Restart kaas-2", "-Restart kaas-1", "-Restart kaas-0"];
     assert_eq!(titles(&session), closed[..1]);
     session.seek_position(session.story().lines[0].target);
     session.play();
@@ -40,11 +33,7 @@ fn a_rolling_restart_opens_one_broker_at_a_time() {
     session.seek_position(session.story().lines[2].target);
     assert_eq!(
         titles(&session)[1..4],
-        [
-            "-Restart kaas-2",
-            "-Shut down kaas-1",
-            "--Controller notices"
-        ]
+        ["-Restart kaas-2", "-Shut down kaas-1", "--Controller notices"]
     );
     assert_eq!(session.story().current, Some(2));
 }
@@ -69,12 +58,7 @@ fn in_every_phase_the_answer_is_the_same_and_each_phase_leads_to_its_own_line() 
             for pair in answers.windows(2).filter(|pair| pair[0].0 == pair[1].0) {
                 assert_eq!(pair[0].1, pair[1].1, "{name}");
             }
-            for line in session
-                .story()
-                .lines
-                .iter()
-                .filter(|line| line.caption.is_some())
-            {
+            for line in session.story().lines.iter().filter(|line| line.caption.is_some()) {
                 let mut selected = session.clone();
                 selected.seek_position(line.target);
                 let story = selected.story();
@@ -99,19 +83,7 @@ fn a_rolling_restart_cannot_start_inside_another() {
 #[test]
 fn the_restart_of_the_only_broker_is_not_explained_by_moves() {
     let one = shown(&Session::with_brokers(1).unwrap(), Systems::Both);
-    let session = after(
-        &one,
-        [
-            add_groups("a", NewGroups::Consumers(1)),
-            Edit::RollingRestart,
-        ],
-    );
-    let reason = session
-        .headline(None)
-        .unwrap()
-        .answer
-        .reason
-        .unwrap()
-        .text();
+    let session = after(&one, [add_groups("a", NewGroups::Consumers(1)), Edit::RollingRestart]);
+    let reason = session.headline(None).unwrap().answer.reason.unwrap().text();
     assert!(reason.ends_with("while no broker runs."), "{reason}");
 }

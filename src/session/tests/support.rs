@@ -22,10 +22,7 @@ pub fn in_version(session: &Session, version: Version) -> Session {
 }
 
 pub fn open(text: &str) -> Session {
-    Session::open(&scenario::parse(text).unwrap(), None)
-        .unwrap()
-        .finish()
-        .unwrap()
+    Session::open(&scenario::parse(text).unwrap(), None).unwrap().finish().unwrap()
 }
 
 /// The session at the start of the edit, playing.
@@ -35,9 +32,8 @@ pub fn begin(session: &Session, edit: Edit) -> Session {
 
 /// The session once the edits have played.
 pub fn after(session: &Session, edits: impl IntoIterator<Item = Edit>) -> Session {
-    let mut session = edits
-        .into_iter()
-        .fold(session.clone(), |session, edit| begin(&session, edit));
+    let mut session =
+        edits.into_iter().fold(session.clone(), |session, edit| begin(&session, edit));
     session.finish_playing();
     session
 }
@@ -55,14 +51,7 @@ pub fn outcome(session: &Session) -> Outcome {
 }
 
 pub fn coordinator<'s>(session: &'s Session, group: &str) -> &'s str {
-    session
-        .primary()
-        .scene()
-        .group(group)
-        .unwrap()
-        .coordinator
-        .as_deref()
-        .unwrap()
+    session.primary().scene().group(group).unwrap().coordinator.as_deref().unwrap()
 }
 
 pub fn reading(session: &Session) -> usize {
@@ -79,39 +68,23 @@ pub fn kill(broker: &str) -> Edit {
 }
 
 pub fn add_groups(groups: &str, kind: NewGroups) -> Edit {
-    Edit::AddGroups {
-        groups: ids(groups),
-        kind,
-    }
+    Edit::AddGroups { groups: ids(groups), kind }
 }
 
 pub fn add_consumers(group: &str, count: u32) -> Edit {
-    Edit::AddConsumers {
-        group: group.into(),
-        count,
-        settings: None,
-    }
+    Edit::AddConsumers { group: group.into(), count, settings: None }
 }
 
 pub fn consumer(id: &str, command: Command) -> Edit {
-    Edit::Consumer {
-        id: id.into(),
-        command: Box::new(command),
-    }
+    Edit::Consumer { id: id.into(), command: Box::new(command) }
 }
 
 pub fn pin(groups: &str, broker: Option<&str>) -> Edit {
-    Edit::Pin {
-        groups: ids(groups),
-        broker: broker.map(Arc::from),
-    }
+    Edit::Pin { groups: ids(groups), broker: broker.map(Arc::from) }
 }
 
 pub fn rule(rule: &str, variant: &str) -> Edit {
-    Edit::SetRule {
-        rule: rule.into(),
-        variant: variant.into(),
-    }
+    Edit::SetRule { rule: rule.into(), variant: variant.into() }
 }
 
 pub fn steps(steps: serde_json::Value) -> Edit {
@@ -125,8 +98,5 @@ pub fn assignment(session: &Session) -> String {
 }
 
 pub fn write(text: &str, raise_version: bool) -> Edit {
-    Edit::WriteAssignment {
-        text: text.into(),
-        raise_version,
-    }
+    Edit::WriteAssignment { text: text.into(), raise_version }
 }

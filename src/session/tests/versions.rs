@@ -48,10 +48,8 @@ fn a_stale_cache_that_lacks_a_partition_erases_it() {
         let step = serde_json::json!({"request": "OffsetCommit", "broker": broker, "body": body});
         Edit::Steps(vec![step.into()])
     };
-    let pin = |broker: &str| Edit::Pin {
-        groups: vec!["search".into()],
-        broker: Some(broker.into()),
-    };
+    let pin =
+        |broker: &str| Edit::Pin { groups: vec!["search".into()], broker: Some(broker.into()) };
     let edits = [commit("kaas-1", 0), pin("kaas-2"), commit("kaas-2", 1)];
     let back = after(&after(&Session::empty().unwrap(), edits), [pin("kaas-1")]);
     assert_eq!(
@@ -64,23 +62,11 @@ fn a_stale_cache_that_lacks_a_partition_erases_it() {
 fn the_inspector_has_the_cache_of_a_former_coordinator() {
     let detail =
         |session: &Session| inspect::offsets(session.primary().simulation().system(), "search");
-    assert!(
-        detail(&after(&example(), [kill("kaas-1")]))
-            .cached
-            .is_empty()
-    );
+    assert!(detail(&after(&example(), [kill("kaas-1")])).cached.is_empty());
     let detail = detail(&returned(&example()));
     assert_eq!(detail.cached.len(), 6);
-    assert!(
-        detail
-            .cached
-            .values()
-            .flatten()
-            .all(|(broker, _)| &**broker == "kaas-2")
-    );
-    let [warning] = &detail.warnings[..] else {
-        panic!("{:?}", detail.warnings)
-    };
+    assert!(detail.cached.values().flatten().all(|(broker, _)| &**broker == "kaas-2"));
+    let [warning] = &detail.warnings[..] else { panic!("{:?}", detail.warnings) };
     assert!(warning.text().starts_with("kaas-2 still has"));
     assert!(warning.text().ends_with("rewinds the other partitions."));
 }
@@ -95,11 +81,7 @@ fn the_review_of_0_3_63_says_what_it_repaired_what_is_left_and_what_prevents_tha
         "Unlike 0.3.7, kaas 0.3.63 keeps the offsets if a commit precedes the join at a new broker, \
          but they can still be rewound if the group returns to an earlier broker"
     );
-    assert!(
-        comparison.lead()[0]
-            .text()
-            .starts_with("“Read at every request” would keep")
-    );
+    assert!(comparison.lead()[0].text().starts_with("“Read at every request” would keep"));
     assert!(!comparison.table.has_real_runs());
 }
 
@@ -109,8 +91,6 @@ fn a_version_is_no_change_of_the_design_and_is_saved() {
     assert!(session.timed_design().is_kaas());
     let opened = open(&session.to_scenario("New").unwrap());
     assert_eq!(opened.design().version, Version::V0_3_63);
-    let file = in_version(&opened, Version::V0_3_7)
-        .to_scenario("Old")
-        .unwrap();
+    let file = in_version(&opened, Version::V0_3_7).to_scenario("Old").unwrap();
     assert_eq!(open(&file).design().version, Version::V0_3_7);
 }

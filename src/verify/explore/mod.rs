@@ -50,12 +50,7 @@ impl Bounds {
     /// The part of these bounds that is small enough to search to any depth: one group on at most two brokers.
     #[must_use]
     pub fn exhaustive(self) -> Self {
-        Self {
-            brokers: self.brokers.min(2),
-            groups: 1,
-            depth: u32::MAX,
-            ..self
-        }
+        Self { brokers: self.brokers.min(2), groups: 1, depth: u32::MAX, ..self }
     }
 }
 
@@ -251,12 +246,7 @@ impl Explorer {
         self.next += 1;
         self.model.for_each_successor(&before, |event, after| {
             self.changes += 1;
-            let transition = Transition {
-                table,
-                before: &before,
-                event,
-                after: &after,
-            };
+            let transition = Transition { table, before: &before, event, after: &after };
             let canonical = canonical(table, after, self.is_symmetric);
             let is_new = self.seen.insert(canonical, ()).is_none();
             for (invariant, found) in INVARIANTS.iter().zip(&mut self.violations) {
@@ -322,11 +312,7 @@ impl Explorer {
 
 /// The representative of a state under group symmetry.
 fn canonical(table: &RuleTable, state: State, is_symmetric: bool) -> State {
-    if is_symmetric {
-        state.min(state.swapped(table))
-    } else {
-        state
-    }
+    if is_symmetric { state.min(state.swapped(table)) } else { state }
 }
 
 impl Verdict {

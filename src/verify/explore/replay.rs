@@ -21,11 +21,7 @@ pub(super) fn to_scenario(
     trace: &[(State, Event)],
     expected: Vec<WrittenStep>,
 ) -> Json {
-    let mut builder = ScenarioBuilder {
-        table,
-        controller: 0,
-        steps: Vec::new(),
-    };
+    let mut builder = ScenarioBuilder { table, controller: 0, steps: Vec::new() };
     let mut steps = Vec::new();
     for (at, (state, event)) in (0..).map(|index| index * EVENT_MS).zip(trace) {
         builder.add_event(state, *event);
@@ -35,20 +31,14 @@ pub(super) fn to_scenario(
         steps.extend(added.map(WrittenStep::into_json));
     }
     // An `expectOwner` without `via` needs every broker to have loaded the latest assignment.
-    let asks_all = |step: &_| {
-        matches!(
-            step,
-            WrittenStep::Expect(StateQuery::Owner { via: None, .. }, _)
-        )
-    };
+    let asks_all =
+        |step: &_| matches!(step, WrittenStep::Expect(StateQuery::Owner { via: None, .. }, _));
     if expected.iter().any(asks_all) {
         builder.step(ClusterStep::Apply { broker: None });
     }
     let last = builder.steps.into_iter().chain(expected);
     steps.extend(last.map(WrittenStep::into_json));
-    let brokers = table
-        .each_broker()
-        .map(|broker| string(table.broker(broker)));
+    let brokers = table.each_broker().map(|broker| string(table.broker(broker)));
     let head = object([
         ("scenario", number(1)),
         ("name", string(name)),
@@ -122,16 +112,14 @@ impl ScenarioBuilder<'_> {
                     self.broker_step(ClusterStep::Report, broker);
                 }
             }
-            Event::Read { broker } => self.step(ClusterStep::Apply {
-                broker: Some(self.table.broker(broker).into()),
-            }),
+            Event::Read { broker } => {
+                self.step(ClusterStep::Apply { broker: Some(self.table.broker(broker).into()) })
+            }
             // The `apply` step already sweeps.
             Event::Sweep { .. } => {}
             Event::Join { broker, group } => {
-                let member = [
-                    ("memberId", string(MEMBER)),
-                    ("sessionTimeoutMs", number(SESSION_MS)),
-                ];
+                let member =
+                    [("memberId", string(MEMBER)), ("sessionTimeoutMs", number(SESSION_MS))];
                 self.group_request("JoinGroup", broker, group, member);
             }
             Event::Leave { broker, group } => {
@@ -144,11 +132,7 @@ impl ScenarioBuilder<'_> {
                     self.group_request("OffsetCommit", broker, group, []);
                 }
                 let id = string(self.table.group(group));
-                self.request(
-                    "DeleteGroups",
-                    broker,
-                    object([("groupsNames", array([id]))]),
-                );
+                self.request("DeleteGroups", broker, object([("groupsNames", array([id]))]));
             }
         }
     }

@@ -29,10 +29,7 @@ impl TwoSearches {
     /// All releases of kaas have the same ones.
     #[must_use]
     pub fn under(mut self, design: Rules) -> Option<Self> {
-        let own = Rules {
-            version: design.version,
-            ..self.bounded.model.table.design
-        };
+        let own = Rules { version: design.version, ..self.bounded.model.table.design };
         for explorer in [&mut self.bounded, &mut self.exhaustive] {
             explorer.model.table.design = design;
         }

@@ -27,11 +27,7 @@ impl<'m> Walk<'m> {
     /// Starts at the initial state.
     #[must_use]
     pub fn new(model: &'m Model) -> Self {
-        Self {
-            model,
-            state: State::default(),
-            trace: Vec::new(),
-        }
+        Self { model, state: State::default(), trace: Vec::new() }
     }
 
     /// Events so far.
@@ -130,10 +126,7 @@ impl<'m> Walk<'m> {
         let events = self.trace.iter().enumerate();
         let kept = events.filter(|(at, _)| !(from..from + chunk).contains(at));
         for (_, (_, event)) in kept {
-            let next = candidate
-                .successors()
-                .into_iter()
-                .find(|(next, _)| next == event);
+            let next = candidate.successors().into_iter().find(|(next, _)| next == event);
             if let Some((event, after)) = next {
                 candidate.apply(event, after);
             }
@@ -156,14 +149,10 @@ impl<'m> Walk<'m> {
         // Under `alive-only` a draining controller still lists itself. The model does not track the
         // controller, so skip drains.
         let drains = self.model.table.design.listed_brokers == ListedBrokers::All;
-        self.model
-            .for_each_successor(&self.state, |event, next| match event {
-                Event::Health {
-                    health: Health::Draining,
-                    ..
-                } if !drains => {}
-                _ => successors.push((event, next)),
-            });
+        self.model.for_each_successor(&self.state, |event, next| match event {
+            Event::Health { health: Health::Draining, .. } if !drains => {}
+            _ => successors.push((event, next)),
+        });
         successors
     }
 }

@@ -16,10 +16,7 @@ pub(super) const INVARIANT: Invariant = Invariant {
 
 fn check(transition: &Transition<'_>) -> Option<WrittenStep> {
     let is_settled = |memory: BrokerState| !memory.is_behind && !memory.sweep_pending;
-    if !transition
-        .running()
-        .all(|(_, memory, _)| is_settled(memory))
-    {
+    if !transition.running().all(|(_, memory, _)| is_settled(memory)) {
         return None;
     }
     let existing = transition.after.existing();
@@ -28,9 +25,5 @@ fn check(transition: &Transition<'_>) -> Option<WrittenStep> {
         let listed = memory.resident.intersection(lists);
         (!listed.difference(existing).is_empty()).then_some((broker, listed))
     })?;
-    Some(expected_list(
-        transition.table,
-        broker,
-        listed.intersection(existing),
-    ))
+    Some(expected_list(transition.table, broker, listed.intersection(existing)))
 }

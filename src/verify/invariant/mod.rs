@@ -94,20 +94,13 @@ fn at_most_one_accepts(
     let (via, group) = transition.running().find_map(|(via, memory, own)| {
         let others = transition.running().filter(|(other, ..)| via < *other);
         let rivals = others.filter(|(_, other, _)| compare(memory, *other));
-        let both = rivals.fold(GroupSet::default(), |both, (_, _, theirs)| {
-            both.union(own.intersection(theirs))
-        });
-        let group = transition
-            .table
-            .each_group()
-            .find(|group| both.contains(*group))?;
+        let both = rivals
+            .fold(GroupSet::default(), |both, (_, _, theirs)| both.union(own.intersection(theirs)));
+        let group = transition.table.each_group().find(|group| both.contains(*group))?;
         Some((via, group))
     })?;
     let at_most_one = object([("$size", object([("$atMost", number(1))]))]);
     let table = transition.table;
     let query = StateQuery::owner(table.group(group), Some(table.broker(via).to_owned()));
-    Some(WrittenStep::Expect(
-        query,
-        object([("claimants", at_most_one)]),
-    ))
+    Some(WrittenStep::Expect(query, object([("claimants", at_most_one)])))
 }

@@ -18,13 +18,9 @@ fn check(transition: &Transition<'_>) -> Option<WrittenStep> {
     let Event::Sweep { broker } = transition.event else {
         return None;
     };
-    let (before, after) = (
-        transition.before.memory(broker),
-        transition.after.memory(broker),
-    );
-    let own = before
-        .resident
-        .intersection(transition.table.behavior(before.applied, broker).accepts);
+    let (before, after) = (transition.before.memory(broker), transition.after.memory(broker));
+    let own =
+        before.resident.intersection(transition.table.behavior(before.applied, broker).accepts);
     let is_spared = own.difference(after.resident).is_empty();
     (!is_spared).then(|| expected_resident(transition.table, broker, own))
 }

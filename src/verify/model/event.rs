@@ -28,9 +28,7 @@ pub enum Event {
 impl Event {
     /// The event with the two groups swapped.
     pub(crate) fn swapped(mut self) -> Self {
-        if let Self::Recompute {
-            unreported: Some(group),
-        }
+        if let Self::Recompute { unreported: Some(group) }
         | Self::Join { group, .. }
         | Self::Leave { group, .. }
         | Self::Delete { group, .. } = &mut self
@@ -49,9 +47,9 @@ impl Event {
                 at(keys::EXPLORE_HEALTH, broker).with("health", health.as_str())
             }
             Self::Recompute { unreported: None } => Message::new(keys::EXPLORE_RECOMPUTE),
-            Self::Recompute {
-                unreported: Some(group),
-            } => Message::new(keys::EXPLORE_RECOMPUTE_GAP).with("group", table.group(group)),
+            Self::Recompute { unreported: Some(group) } => {
+                Message::new(keys::EXPLORE_RECOMPUTE_GAP).with("group", table.group(group))
+            }
             Self::Read { broker } => at(keys::EXPLORE_READ, broker),
             Self::Sweep { broker } => at(keys::EXPLORE_SWEEP, broker),
             Self::Join { broker, group } => of(keys::EXPLORE_JOIN, broker, group),

@@ -47,17 +47,10 @@ impl Transition<'_> {
 
     /// Each running broker after the transition, with its state and the groups that it accepts.
     pub(crate) fn running(&self) -> impl Iterator<Item = (u32, BrokerState, GroupSet)> {
-        let running = self
-            .table
-            .each_broker()
-            .filter(|broker| self.after.runs(*broker));
+        let running = self.table.each_broker().filter(|broker| self.after.runs(*broker));
         running.map(|broker| {
             let memory = self.after.memory(broker);
-            (
-                broker,
-                memory,
-                self.table.behavior(memory.applied, broker).accepts,
-            )
+            (broker, memory, self.table.behavior(memory.applied, broker).accepts)
         })
     }
 }
@@ -79,28 +72,19 @@ impl Model {
     /// # Errors
     /// More than 4 brokers or 2 groups.
     pub fn of(brokers: u32, groups: &[&str], rules: Rules) -> Result<Self, ModelError> {
-        Ok(Self {
-            table: RuleTable::new(brokers, groups, rules)?,
-        })
+        Ok(Self { table: RuleTable::new(brokers, groups, rules)? })
     }
 
     /// Calls `visit` with each enabled event and its successor state.
     ///
     /// The order of the calls breaks ties between counterexamples of equal length.
     pub fn for_each_successor(&self, state: &State, mut visit: impl FnMut(Event, State)) {
-        let running = || {
-            self.table
-                .each_broker()
-                .filter(|broker| state.runs(*broker))
-        };
+        let running = || self.table.each_broker().filter(|broker| state.runs(*broker));
         for broker in running() {
             self.each_request(state, broker, &mut visit);
         }
         let reported = self.reported(state);
-        let gaps = self
-            .table
-            .each_group()
-            .filter(|group| reported.contains(*group));
+        let gaps = self.table.each_group().filter(|group| reported.contains(*group));
         for unreported in gaps.map(Some).chain([None]) {
             let reports =
                 unreported.map_or(reported, |group| reported.difference(GroupSet::only(group)));
@@ -134,17 +118,10 @@ impl Model {
     fn each_request(&self, state: &State, broker: u32, visit: &mut impl FnMut(Event, State)) {
         let memory = state.memory(broker);
         let BrokerBehavior { accepts, .. } = self.table.behavior(memory.applied, broker);
-        for group in self
-            .table
-            .each_group()
-            .filter(|group| accepts.contains(*group))
-        {
+        for group in self.table.each_group().filter(|group| accepts.contains(*group)) {
             let own = GroupSet::only(group);
             if memory.joined.contains(group) {
-                let left = BrokerState {
-                    joined: memory.joined.difference(own),
-                    ..memory
-                };
+                let left = BrokerState { joined: memory.joined.difference(own), ..memory };
                 visit(Event::Leave { broker, group }, state.with(broker, left));
                 continue;
             }
@@ -159,15 +136,10 @@ impl Model {
                 state.with(broker, joined).with_existing(existing),
             );
             // Assume that operators delete a group only when it has no members on any broker.
-            let is_used = self
-                .table
-                .each_broker()
-                .any(|broker| state.memory(broker).joined.contains(group));
+            let is_used =
+                self.table.each_broker().any(|broker| state.memory(broker).joined.contains(group));
             if state.existing().contains(group) && !is_used {
-                let deleted = BrokerState {
-                    resident: memory.resident.difference(own),
-                    ..memory
-                };
+                let deleted = BrokerState { resident: memory.resident.difference(own), ..memory };
                 let existing = state.existing().difference(own);
                 visit(
                     Event::Delete { broker, group },
@@ -196,21 +168,10 @@ impl Model {
         };
         let file = RuleTable::with_health(state.file(), broker, health);
         let remembers = self.table.design.failover_pin == FailoverPin::Fallback;
-        let reporting = if remembers && !starts {
-            state
-        } else {
-            &stopped
-        };
+        let reporting = if remembers && !starts { state } else { &stopped };
         let next = self.write_assignment(&stopped, file, self.reported(reporting));
-        let fresh = BrokerState {
-            applied: next.file(),
-            ..BrokerState::default()
-        };
-        Some(if starts {
-            next.with(broker, fresh)
-        } else {
-            next
-        })
+        let fresh = BrokerState { applied: next.file(), ..BrokerState::default() };
+        Some(if starts { next.with(broker, fresh) } else { next })
     }
 
     /// Recomputes with the broker health in `file` and writes the result.
@@ -219,13 +180,7 @@ impl Model {
         let next = state.with_file(file);
         let running = self.table.each_broker().filter(|broker| next.runs(*broker));
         running.fold(next, |next, broker| {
-            next.with(
-                broker,
-                BrokerState {
-                    is_behind: true,
-                    ..next.memory(broker)
-                },
-            )
+            next.with(broker, BrokerState { is_behind: true, ..next.memory(broker) })
         })
     }
 
@@ -233,9 +188,7 @@ impl Model {
     fn reported(&self, state: &State) -> GroupSet {
         let reports = self.table.each_broker().map(|broker| {
             let memory = state.memory(broker);
-            memory
-                .resident
-                .intersection(self.table.behavior(memory.applied, broker).reports)
+            memory.resident.intersection(self.table.behavior(memory.applied, broker).reports)
         });
         reports.fold(GroupSet::default(), GroupSet::union)
     }
@@ -245,32 +198,20 @@ impl Model {
             |group: &u32| self.table.ownership(memory.applied, *group).entry == Some(Some(broker));
         let pinned = if self.table.design.sweep == Sweep::Owned && !memory.sweep_pending {
             let groups = self.table.each_group().filter(names);
-            groups.fold(GroupSet::default(), |set, group| {
-                set.union(GroupSet::only(group))
-            })
+            groups.fold(GroupSet::default(), |set, group| set.union(GroupSet::only(group)))
         } else {
             memory.pinned
         };
-        BrokerState {
-            applied: file,
-            is_behind: false,
-            sweep_pending: true,
-            pinned,
-            ..memory
-        }
+        BrokerState { applied: file, is_behind: false, sweep_pending: true, pinned, ..memory }
     }
 
     /// Runs a broker's sweep.
     pub(crate) fn swept(&self, state: &State, broker: u32) -> State {
         let memory = state.memory(broker);
-        let BrokerBehavior {
-            drops,
-            drops_pinned,
-            ..
-        } = self.table.behavior(memory.applied, broker);
-        let dropped = drops
-            .difference(memory.pinned)
-            .union(drops_pinned.intersection(memory.pinned));
+        let BrokerBehavior { drops, drops_pinned, .. } =
+            self.table.behavior(memory.applied, broker);
+        let dropped =
+            drops.difference(memory.pinned).union(drops_pinned.intersection(memory.pinned));
         let swept = BrokerState {
             resident: memory.resident.difference(dropped),
             joined: memory.joined.difference(dropped),

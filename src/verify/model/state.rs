@@ -61,9 +61,7 @@ impl State {
     /// The state with the two groups swapped.
     pub(crate) fn swapped(self, table: &RuleTable) -> Self {
         let file = table.swapped(self.file());
-        let state = self
-            .with_file(file)
-            .with_existing(self.existing().swapped());
+        let state = self.with_file(file).with_existing(self.existing().swapped());
         table.each_broker().fold(state, |state, broker| {
             let memory = state.memory(broker);
             let swapped = BrokerState {
@@ -79,15 +77,9 @@ impl State {
 
     pub(crate) fn with(self, broker: u32, memory: BrokerState) -> Self {
         let groups = [memory.joined, memory.resident, memory.pinned];
-        let bits = groups
-            .iter()
-            .fold(0, |bits, groups| bits << GROUPS_MAX | groups.bits());
+        let bits = groups.iter().fold(0, |bits, groups| bits << GROUPS_MAX | groups.bits());
         let bits = bits << 2 | u32::from(memory.sweep_pending) << 1 | u32::from(memory.is_behind);
-        self.set(
-            memory_at(broker),
-            MEMORY_BITS,
-            bits << ASSIGNMENT_BITS | memory.applied,
-        )
+        self.set(memory_at(broker), MEMORY_BITS, bits << ASSIGNMENT_BITS | memory.applied)
     }
 
     pub(crate) fn with_file(self, file: u32) -> Self {
@@ -104,11 +96,7 @@ impl State {
     }
 
     fn set(mut self, at: u32, width: u32, bits: u32) -> Self {
-        let word = if at < u64::BITS {
-            &mut self.0
-        } else {
-            &mut self.1
-        };
+        let word = if at < u64::BITS { &mut self.0 } else { &mut self.1 };
         let at = at % u64::BITS;
         *word = *word & !(((1 << width) - 1) << at) | u64::from(bits) << at;
         self

@@ -82,10 +82,7 @@ impl RuleTable {
         let pinned = Vec::from_iter(table.brokers.iter().map(|id| table.all_pinned_to(id)));
         for number in 0..(brokers + 2).pow(u32_of(groups.len())) << table.health_bits() {
             // Two bits have four values, and no broker gets the last one.
-            match table
-                .each_broker()
-                .all(|broker| number >> (2 * broker) & 3 < 3)
-            {
+            match table.each_broker().all(|broker| number >> (2 * broker) & 3 < 3) {
                 true => table.tabulate(number, &pinned),
                 false => table.leave_out(),
             }
@@ -118,10 +115,7 @@ impl RuleTable {
 
     /// The assignment with the entries of the two groups swapped.
     pub(crate) fn swapped(&self, assignment: u32) -> u32 {
-        let (entries, choices) = (
-            assignment >> self.health_bits(),
-            u32_of(self.brokers.len()) + 2,
-        );
+        let (entries, choices) = (assignment >> self.health_bits(), u32_of(self.brokers.len()) + 2);
         let health = assignment & ((1 << self.health_bits()) - 1);
         (entries % choices * choices + entries / choices) << self.health_bits() | health
     }
@@ -179,9 +173,7 @@ impl RuleTable {
     /// The ids of these groups.
     pub(crate) fn ids(&self, groups: GroupSet) -> BTreeSet<Arc<str>> {
         let ids = self.each_group().zip(&self.groups);
-        ids.filter(|(group, _)| groups.contains(*group))
-            .map(|(_, id)| id.clone())
-            .collect()
+        ids.filter(|(group, _)| groups.contains(*group)).map(|(_, id)| id.clone()).collect()
     }
 
     pub(crate) fn each_broker(&self) -> impl DoubleEndedIterator<Item = u32> + use<> {
@@ -212,11 +204,7 @@ impl RuleTable {
             Some(entry_of(id, broker.unwrap_or_default()))
         };
         Assignment {
-            consumer_groups: self
-                .each_group()
-                .zip(&self.groups)
-                .filter_map(entry)
-                .collect(),
+            consumer_groups: self.each_group().zip(&self.groups).filter_map(entry).collect(),
             brokers: controller::rows(&registered, &alive, &draining, None, "", &self.design),
             ..Assignment::default()
         }
@@ -237,13 +225,8 @@ impl RuleTable {
         let written = controller::recompute(inputs, &self.design).assignment;
         let choices = u32_of(self.brokers.len()) + 2;
         let choice = |id: &Arc<str>| {
-            let entry = written
-                .consumer_groups
-                .iter()
-                .find(|entry| entry.group_id == *id);
-            entry.map_or(0, |entry| {
-                self.number_of(&entry.broker).map_or(1, |broker| broker + 2)
-            })
+            let entry = written.consumer_groups.iter().find(|entry| entry.group_id == *id);
+            entry.map_or(0, |entry| self.number_of(&entry.broker).map_or(1, |broker| broker + 2))
         };
         let groups = self.groups.iter().rev();
         groups.fold(0, |number, id| number * choices + choice(id))
@@ -253,21 +236,13 @@ impl RuleTable {
     fn leave_out(&mut self) {
         let (groups, brokers) = (self.groups.len(), self.brokers.len());
         self.recomputed.extend(repeat_n(0, 1 << groups));
-        self.ownerships
-            .extend(repeat_n(GroupOwnership::default(), groups));
-        self.behavior
-            .extend(repeat_n(BrokerBehavior::default(), brokers));
+        self.ownerships.extend(repeat_n(GroupOwnership::default(), groups));
+        self.behavior.extend(repeat_n(BrokerBehavior::default(), brokers));
     }
 
     fn all_pinned_to(&self, broker: &Arc<str>) -> View {
-        let entries = self
-            .groups
-            .iter()
-            .map(|group| entry_of(group, broker.clone()));
-        let assignment = Assignment {
-            consumer_groups: entries.collect(),
-            ..Assignment::default()
-        };
+        let entries = self.groups.iter().map(|group| entry_of(group, broker.clone()));
+        let assignment = Assignment { consumer_groups: entries.collect(), ..Assignment::default() };
         View::new(Arc::new(assignment), &self.design)
     }
 
@@ -318,20 +293,13 @@ impl RuleTable {
     fn set(&self, holds: impl Fn(&Arc<str>) -> bool) -> GroupSet {
         let groups = self.each_group().zip(&self.groups);
         let other = groups.filter(|(_, id)| holds(id));
-        other.fold(GroupSet::default(), |set, (group, _)| {
-            set.union(GroupSet::only(group))
-        })
+        other.fold(GroupSet::default(), |set, (group, _)| set.union(GroupSet::only(group)))
     }
 }
 
 /// The epoch is constant because routing ignores it.
 fn entry_of(group: &Arc<str>, broker: Arc<str>) -> GroupEntry {
-    GroupEntry {
-        group_id: group.clone(),
-        broker,
-        epoch: 1,
-        extra: Vec::new(),
-    }
+    GroupEntry { group_id: group.clone(), broker, epoch: 1, extra: Vec::new() }
 }
 
 impl BrokerBehavior {

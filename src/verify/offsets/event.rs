@@ -99,20 +99,14 @@ impl Event {
 
     /// The others only prepare a loss.
     pub(super) const fn can_break_guarantee(&self) -> bool {
-        matches!(
-            self,
-            Self::Commit { .. } | Self::Fetch(_) | Self::EndTxn(_) | Self::Delete { .. }
-        )
+        matches!(self, Self::Commit { .. } | Self::Fetch(_) | Self::EndTxn(_) | Self::Delete { .. })
     }
 
     pub(super) fn steps(&self, producer: Producer) -> Vec<Value> {
         let command = |name: &str, broker| json!({"cluster": name, "broker": broker});
         let recompute = |readers: Value| json!({"cluster": "recompute", "apply": readers});
         match self {
-            Self::Kill {
-                is_controller: true,
-                ..
-            } => {
+            Self::Kill { is_controller: true, .. } => {
                 vec![json!({"cluster": "crashController", "apply": "none"})]
             }
             Self::Kill { broker, .. } => vec![command("kill", broker), recompute(json!("none"))],
@@ -125,12 +119,7 @@ impl Event {
                 let body = json!({"groupId": GROUP, "sessionTimeoutMs": TIMEOUT_MS});
                 vec![request("JoinGroup", broker, body)]
             }
-            Self::Commit {
-                broker,
-                partition,
-                offset,
-                by,
-            } => {
+            Self::Commit { broker, partition, offset, by } => {
                 vec![commit(broker, by, &[*partition], *offset)]
             }
             Self::Fetch(broker) => vec![fetch(broker)],
@@ -143,9 +132,7 @@ impl Event {
             }
             Self::Delete { broker, member } => {
                 let leave = |id| json!({"groupId": GROUP, "members": [{"memberId": id}]});
-                let leave = member
-                    .iter()
-                    .map(|id| request("LeaveGroup", broker, leave(id)));
+                let leave = member.iter().map(|id| request("LeaveGroup", broker, leave(id)));
                 let delete = request("DeleteGroups", broker, json!({"groupsNames": [GROUP]}));
                 leave.chain([delete]).collect()
             }
@@ -157,9 +144,7 @@ impl Event {
         let of = |key, broker| on(key, broker).with("group", GROUP);
         let offset_of = |key, broker, partition, offset: i64| {
             let partition = format!("{TOPIC}/{partition}");
-            on(key, broker)
-                .with("partition", partition)
-                .with("offset", offset.to_string())
+            on(key, broker).with("partition", partition).with("offset", offset.to_string())
         };
         match *self {
             Self::Kill { broker, .. } => on(keys::EXPLORE_KILL, broker),
@@ -168,12 +153,7 @@ impl Event {
             Self::Read(broker) => on(keys::EXPLORE_READ, broker),
             Self::Forget(broker) => on(keys::EXPLORE_FORGET, broker),
             Self::Join(broker) => of(keys::EXPLORE_JOIN, broker),
-            Self::Commit {
-                broker,
-                partition,
-                offset,
-                ref by,
-            } => {
+            Self::Commit { broker, partition, offset, ref by } => {
                 offset_of(keys::EXPLORE_COMMIT, broker, partition, offset).with("sender", by.name())
             }
             Self::Fetch(broker) => on(keys::EXPLORE_FETCH, broker),

@@ -142,21 +142,16 @@ impl OffsetsSearch {
             changes: self.changes,
             levels: self.levels.clone(),
             is_complete: self.queue.is_empty() && self.levels.len() <= usize_of(self.depth),
-            verdicts: Guarantee::ALL
-                .map(|guarantee| self.verdict(guarantee))
-                .into(),
+            verdicts: Guarantee::ALL.map(|guarantee| self.verdict(guarantee)).into(),
         }
     }
 
     /// The counterexample of each broken guarantee, by its id.
     pub(crate) fn orders(&self) -> BTreeMap<&'static str, Order> {
-        let order = |violation: &Violation| Order {
-            events: violation.events.clone(),
-            home: self.home,
-        };
+        let order =
+            |violation: &Violation| Order { events: violation.events.clone(), home: self.home };
         let all = self.violations.iter();
-        all.map(|(guarantee, violation)| (guarantee.id(), order(violation)))
-            .collect()
+        all.map(|(guarantee, violation)| (guarantee.id(), order(violation))).collect()
     }
 
     fn has_more(&self) -> bool {
@@ -169,17 +164,12 @@ impl OffsetsSearch {
     fn prepare(&mut self, mut simulation: Simulation) -> Result<Branch, RunError> {
         let cluster = simulation.system().kaas()?.clone();
         let home = cluster.file_view().and_then(|view| view.home(GROUP));
-        let home = BROKERS
-            .into_iter()
-            .find(|id| Some(*id) == home)
-            .unwrap_or_default();
+        let home = BROKERS.into_iter().find(|id| Some(*id) == home).unwrap_or_default();
         self.home = home;
         let is_at_home =
             |id: &&str| cluster.transaction_owner(id, None).broker.as_deref() == Some(home);
-        self.producer.transactional_id = TRANSACTIONAL_IDS
-            .into_iter()
-            .find(is_at_home)
-            .unwrap_or_default();
+        self.producer.transactional_id =
+            TRANSACTIONAL_IDS.into_iter().find(is_at_home).unwrap_or_default();
         let mut steps = Vec::new();
         // Under one faulty rule, brokers serve only pinned groups.
         if cluster.coordinator(GROUP).is_none() {
@@ -196,10 +186,7 @@ impl OffsetsSearch {
         }
         let mut joined = self.state_of(&simulation, Past::default())?;
         joined.record(&joined.clone(), &Event::Join(home));
-        let member = joined
-            .member()
-            .cloned()
-            .map_or(Sender::Assigned, Sender::Member);
+        let member = joined.member().cloned().map_or(Sender::Assigned, Sender::Member);
         let commit = event::commit(home, &member, &[0, 1], FIRST_OFFSET);
         self.set_up(&mut simulation, vec![commit, self.producer.begin(home)])?;
         Ok(Branch {
@@ -230,8 +217,7 @@ impl OffsetsSearch {
                 Some(commands) => commands.iter().try_for_each(|one| simulation.apply(one))?,
                 None => {
                     let actions = self.parse(&event.steps(self.producer))?;
-                    self.commands
-                        .insert(event.clone(), apply(&actions, &mut simulation)?);
+                    self.commands.insert(event.clone(), apply(&actions, &mut simulation)?);
                 }
             }
             await_next_event(&mut simulation)?;
@@ -250,19 +236,12 @@ impl OffsetsSearch {
                 _ => state.stored,
             };
             for guarantee in &broken {
-                let first = || Violation {
-                    events: events(),
-                    due,
-                    found,
-                };
+                let first = || Violation { events: events(), due, found };
                 self.violations.entry(*guarantee).or_insert_with(first);
             }
             let is_candidate = broken.is_empty() && state != order.state;
             if is_candidate && self.seen.insert(state.normalized(), ()).is_none() {
-                self.levels
-                    .get_mut(depth)
-                    .into_iter()
-                    .for_each(|level| *level += 1);
+                self.levels.get_mut(depth).into_iter().for_each(|level| *level += 1);
                 simulation.drain_responses();
                 simulation.forget_past(&|_| false);
                 self.queue.extend((!is_last).then(|| Branch {
@@ -282,12 +261,7 @@ impl OffsetsSearch {
 
     fn state_of(&self, simulation: &Simulation, past: Past) -> Result<State, RunError> {
         let cluster = simulation.system().kaas()?;
-        Ok(State::of(
-            cluster,
-            self.producer.transactional_id,
-            past,
-            &mut self.files.borrow_mut(),
-        ))
+        Ok(State::of(cluster, self.producer.transactional_id, past, &mut self.files.borrow_mut()))
     }
 
     fn verdict(&self, guarantee: Guarantee) -> Verdict {
@@ -308,14 +282,8 @@ impl OffsetsSearch {
             Vec::from_iter(self.setup.iter().map(|(at, step)| timed(*at, step.clone())));
         let mut at = FIRST_EVENT_MS;
         for (event, sentence) in violation.events.iter().zip(violation.sentences()) {
-            let mut own = event
-                .steps(self.producer)
-                .into_iter()
-                .map(|step| timed(at, step));
-            steps.extend(
-                own.next()
-                    .map(|first| with(first, "note", string(sentence.text()))),
-            );
+            let mut own = event.steps(self.producer).into_iter().map(|step| timed(at, step));
+            steps.extend(own.next().map(|first| with(first, "note", string(sentence.text()))));
             steps.extend(own);
             at += EVENT_MS;
         }
@@ -327,9 +295,7 @@ impl OffsetsSearch {
         ]);
         let head = head(self.design);
         let fields = head.as_object().unwrap_or_default().iter();
-        let file = fields.fold(about, |file, field| {
-            with(file, &field.key, field.value.clone())
-        });
+        let file = fields.fold(about, |file, field| with(file, &field.key, field.value.clone()));
         with(file, "steps", array(steps))
     }
 }
@@ -354,9 +320,7 @@ impl Violation {
 
     fn assertion(&self) -> Value {
         if let Some(Event::Fetch(broker)) = self.events.last() {
-            let partitions = self
-                .due
-                .map(|due| json!({"committedOffset": due.unwrap_or(-1)}));
+            let partitions = self.due.map(|due| json!({"committedOffset": due.unwrap_or(-1)}));
             let mut fetch = event::fetch(broker);
             let response = json!({"topics": [{"partitions": partitions}]});
             if let Some(step) = fetch.as_object_mut() {
@@ -380,12 +344,8 @@ fn head(design: Rules) -> Json {
 
 /// Applies the actions of one event, and returns their commands.
 fn apply(actions: &[Action], simulation: &mut Simulation) -> Result<Vec<Command>, RunError> {
-    let commands = actions
-        .iter()
-        .map(|action| action.apply(0, simulation, None));
-    Ok(commands
-        .filter_map(Result::transpose)
-        .collect::<Result<_, _>>()?)
+    let commands = actions.iter().map(|action| action.apply(0, simulation, None));
+    Ok(commands.filter_map(Result::transpose).collect::<Result<_, _>>()?)
 }
 
 fn await_next_event(simulation: &mut Simulation) -> Result<(), RunError> {

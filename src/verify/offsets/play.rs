@@ -53,10 +53,8 @@ impl Player {
         let is_swapped = order.home != search.home;
         let mut moments = vec![present.state.moment()];
         for event in &order.events {
-            let (event, simulation) = (
-                event.in_state(&present.state, is_swapped),
-                &mut present.simulation,
-            );
+            let (event, simulation) =
+                (event.in_state(&present.state, is_swapped), &mut present.simulation);
             apply(&search.parse(&event.steps(search.producer))?, simulation)?;
             simulation.advance_to(simulation.now() + EVENT_MS)?;
             let has_read = simulation.drain_events().iter().any(|event| {
@@ -64,9 +62,7 @@ impl Player {
                     && event.rule == RuleId::Coordinator(LOAD_OFFSETS)
             });
             let responses = simulation.drain_responses();
-            let error = responses
-                .last()
-                .map_or(ErrorCode::None, |last| last.response.error());
+            let error = responses.last().map_or(ErrorCode::None, |last| last.response.error());
             let mut state = search.state_of(simulation, present.state.past.clone())?;
             state.record(&present.state, &event);
             let (broken, due) = present.state.judge(&event, &state);
@@ -101,10 +97,7 @@ pub(super) fn last_loss(moments: &[Moment]) -> Option<(usize, Loss)> {
     };
     let mut offsets = before.stored.into_iter().zip(after.stored).enumerate();
     let (partition, (_, new)) = offsets.find(|(_, (old, new))| new < old)?;
-    after.due.and(Some((
-        partition,
-        new.map_or(Loss::Erased, |_| Loss::Rewound),
-    )))
+    after.due.and(Some((partition, new.map_or(Loss::Erased, |_| Loss::Rewound))))
 }
 
 /// Whether the last event has succeeded, and has left the file without the offsets that it should have stored.
@@ -119,25 +112,17 @@ impl Event {
     /// The same event with the controller and the member ids of another run.
     fn in_state(&self, state: &State, is_swapped: bool) -> Self {
         let mut event = self.clone();
-        if let Some(other) = BROKERS
-            .into_iter()
-            .find(|id| is_swapped && *id != self.broker())
-        {
+        if let Some(other) = BROKERS.into_iter().find(|id| is_swapped && *id != self.broker()) {
             *event.broker_mut() = other;
         }
         match &mut event {
-            Self::Kill {
-                broker,
-                is_controller,
-            } => *is_controller = state.is_controller(broker),
-            Self::Commit {
-                by: Sender::Member(id),
-                ..
-            } => *id = state.member().cloned().unwrap_or_default(),
-            Self::Commit {
-                by: Sender::Former(id),
-                ..
-            } => *id = state.former_member().cloned().unwrap_or_default(),
+            Self::Kill { broker, is_controller } => *is_controller = state.is_controller(broker),
+            Self::Commit { by: Sender::Member(id), .. } => {
+                *id = state.member().cloned().unwrap_or_default()
+            }
+            Self::Commit { by: Sender::Former(id), .. } => {
+                *id = state.former_member().cloned().unwrap_or_default()
+            }
             Self::Delete { broker, member } => *member = state.member_on(broker),
             _ => {}
         }

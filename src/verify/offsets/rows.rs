@@ -27,10 +27,7 @@ pub struct Names {
 
 impl Default for Names {
     fn default() -> Self {
-        Self {
-            group: GROUP.to_owned(),
-            brokers: BROKERS.map(str::to_owned),
-        }
+        Self { group: GROUP.to_owned(), brokers: BROKERS.map(str::to_owned) }
     }
 }
 
@@ -66,18 +63,14 @@ impl Order {
     ) -> Result<Sequence, RunError> {
         let mut designs = vec![baseline, design];
         designs.dedup();
-        let played = designs
-            .iter()
-            .map(|design| Player::new(*design)?.play(self));
+        let played = designs.iter().map(|design| Player::new(*design)?.play(self));
         let played = played.collect::<Result<Vec<_>, _>>()?;
         let outline = Outline::of(&self.events, &played, names);
         let runs = designs.iter().zip(&played);
         Ok(Sequence {
             lanes: outline.lanes(),
             sentences: outline.sentences(&played),
-            runs: runs
-                .map(|(design, moments)| outline.run(*design, moments))
-                .collect(),
+            runs: runs.map(|(design, moments)| outline.run(*design, moments)).collect(),
         })
     }
 }
@@ -88,9 +81,7 @@ impl<'a> Outline<'a> {
         for (index, event) in events.iter().enumerate() {
             let is_load = matches!(event, Event::Read(_) | Event::Forget(_));
             let is_change = |row: &&mut Range<usize>| {
-                events
-                    .get(row.start)
-                    .is_some_and(|first| request(first).is_none())
+                events.get(row.start).is_some_and(|first| request(first).is_none())
             };
             match rows.last_mut().filter(is_change) {
                 Some(row) if is_load => row.end += 1,
@@ -115,36 +106,24 @@ impl<'a> Outline<'a> {
     fn lanes(&self) -> Vec<Lane> {
         let is_producer = |event: &Event| matches!(event, Event::Stage { .. } | Event::EndTxn(_));
         let requests = self.events.iter().filter(|event| request(event).is_some());
-        let client = match (
-            requests.clone().any(is_producer),
-            requests.clone().all(is_producer),
-        ) {
+        let client = match (requests.clone().any(is_producer), requests.clone().all(is_producer)) {
             (false, _) => "consumer",
             (true, true) => "producer",
             (true, false) => "both",
         };
-        let client = (
-            LaneKind::Client,
-            Message::new(keys::SEQUENCE_CLIENT).with("client", client),
-        );
+        let client = (LaneKind::Client, Message::new(keys::SEQUENCE_CLIENT).with("client", client));
         let memory = |broker| {
             (
                 LaneKind::Memory,
                 Message::new(keys::SEQUENCE_MEMORY).with("broker", self.names.broker(broker)),
             )
         };
-        let brokers = self
-            .brokers
-            .iter()
-            .filter_map(|index| BROKERS.get(*index).copied());
+        let brokers = self.brokers.iter().filter_map(|index| BROKERS.get(*index).copied());
         let file = (
             LaneKind::File,
             Message::new(keys::SEQUENCE_FILE).with("group", self.names.group.as_str()),
         );
-        let all = [client]
-            .into_iter()
-            .chain(brokers.map(memory))
-            .chain([file]);
+        let all = [client].into_iter().chain(brokers.map(memory)).chain([file]);
         all.map(|(kind, title)| Lane { kind, title }).collect()
     }
 
@@ -160,11 +139,7 @@ impl<'a> Outline<'a> {
             let ends = played
                 .iter()
                 .filter_map(|moments| moments.get(row.start).zip(moments.get(row.end)));
-            Some(sentence(
-                self.events.get(row.start)?,
-                &Vec::from_iter(ends),
-                self.names,
-            ))
+            Some(sentence(self.events.get(row.start)?, &Vec::from_iter(ends), self.names))
         });
         let last = self.events.last().filter(|_| self.has_last_write);
         let write = last.map(|last| {
@@ -205,9 +180,7 @@ impl<'a> Outline<'a> {
             .broker_lanes()
             .filter_map(|(lane, broker)| Some((lane, plain((*moment.memory.get(broker)?)??))));
         Row {
-            cells: cached
-                .chain([(self.file_lane(), plain(moment.stored))])
-                .collect(),
+            cells: cached.chain([(self.file_lane(), plain(moment.stored))]).collect(),
             arrows: Vec::new(),
         }
     }
@@ -218,9 +191,7 @@ impl<'a> Outline<'a> {
     }
 
     fn lane_of(&self, event: &Event) -> Option<usize> {
-        let own = self
-            .broker_lanes()
-            .find(|(_, broker)| index_of(event.broker()) == Some(*broker));
+        let own = self.broker_lanes().find(|(_, broker)| index_of(event.broker()) == Some(*broker));
         own.map(|(lane, _)| lane)
     }
 
@@ -238,11 +209,8 @@ impl<'a> Outline<'a> {
             }
             let emphasis = |partition: usize| {
                 let own = |offsets: Offsets| offsets.get(partition).copied().flatten();
-                let (was, is, stored) = (
-                    old.flatten().and_then(own),
-                    new.flatten().and_then(own),
-                    own(before.stored),
-                );
+                let (was, is, stored) =
+                    (old.flatten().and_then(own), new.flatten().and_then(own), own(before.stored));
                 let emphasis = match is {
                     Some(_) if is > stored && is != was => Emphasis::New,
                     Some(_) if is < stored => Emphasis::Stale,
@@ -265,8 +233,7 @@ impl<'a> Outline<'a> {
                 is_refused: after.is_refused,
             });
             if after.has_read {
-                row.arrows
-                    .push(access(self.file_lane(), lane, keys::SEQUENCE_READ.into()));
+                row.arrows.push(access(self.file_lane(), lane, keys::SEQUENCE_READ.into()));
             }
         }
         row
@@ -286,8 +253,7 @@ impl<'a> Outline<'a> {
                 Event::Delete { .. } => keys::SEQUENCE_DELETE,
                 _ => keys::SEQUENCE_WRITE,
             };
-            row.arrows
-                .push(access(lane, self.file_lane(), label.into()));
+            row.arrows.push(access(lane, self.file_lane(), label.into()));
         }
         let emphasis = |partition: usize| {
             let own = |offsets: Offsets| offsets.get(partition).copied().flatten();
@@ -300,19 +266,13 @@ impl<'a> Outline<'a> {
             (is, emphasis)
         };
         if is_written || is_last {
-            row.cells
-                .push((self.file_lane(), Cell::Offsets([0, 1].map(emphasis))));
+            row.cells.push((self.file_lane(), Cell::Offsets([0, 1].map(emphasis))));
         }
     }
 }
 
 const fn access(from: usize, to: usize, label: Message) -> Arrow {
-    Arrow {
-        from,
-        to,
-        label,
-        is_refused: false,
-    }
+    Arrow { from, to, label, is_refused: false }
 }
 
 /// The label of a client's request. `None` for any other event.
@@ -356,12 +316,7 @@ fn sentence(event: &Event, ends: &[(&Moment, &Moment)], names: &Names) -> Messag
         Event::Stage { offset, .. } => {
             return of(keys::SEQUENCE_STAGE).with("offset", offset.to_string());
         }
-        Event::Commit {
-            partition,
-            offset,
-            ref by,
-            ..
-        } => {
+        Event::Commit { partition, offset, ref by, .. } => {
             return of(keys::SEQUENCE_COMMIT)
                 .with("sender", by.name())
                 .with("partition", u64_of(partition))
@@ -370,10 +325,8 @@ fn sentence(event: &Event, ends: &[(&Moment, &Moment)], names: &Names) -> Messag
     };
     let broker_where = |holds: &dyn Fn(usize, &Moment, &Moment) -> bool| {
         let mut brokers = BROKERS.into_iter().enumerate();
-        let found = brokers.find(|(index, _)| {
-            ends.iter()
-                .all(|(before, after)| holds(*index, before, after))
-        });
+        let found = brokers
+            .find(|(index, _)| ends.iter().all(|(before, after)| holds(*index, before, after)));
         found.map(|(_, id)| id)
     };
     let moved = broker_where(&|index, before, after| {
@@ -390,15 +343,13 @@ fn sentence(event: &Event, ends: &[(&Moment, &Moment)], names: &Names) -> Messag
         (keys::SEQUENCE_STALE, moved.filter(|_| moved == stale)),
         (keys::SEQUENCE_LAGS, behind),
     ];
-    additions
-        .into_iter()
-        .fold(cause, |text, (key, broker)| match broker {
-            Some(broker) => Message::new(key)
-                .with("event", vec![text])
-                .with("group", names.group.as_str())
-                .with("broker", names.broker(broker)),
-            None => text,
-        })
+    additions.into_iter().fold(cause, |text, (key, broker)| match broker {
+        Some(broker) => Message::new(key)
+            .with("event", vec![text])
+            .with("group", names.group.as_str())
+            .with("broker", names.broker(broker)),
+        None => text,
+    })
 }
 
 fn result(last: Option<&Event>, moments: &[Moment]) -> Message {

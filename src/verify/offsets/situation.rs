@@ -120,10 +120,7 @@ impl Situation {
     fn orders(self) -> Vec<(Option<Condition>, Vec<Event>)> {
         use Event::{EndTxn, Join, Pin, Read, Restart};
         let [home, other] = BROKERS;
-        let kill = |broker| Event::Kill {
-            broker,
-            is_controller: false,
-        };
+        let kill = |broker| Event::Kill { broker, is_controller: false };
         let commit = |broker, partition, offset, by: &Sender| Event::Commit {
             broker,
             partition,
@@ -168,11 +165,7 @@ impl Situation {
                     ]
                     .concat()
                 };
-                let late = [
-                    Pin(home),
-                    commit(home, 0, 40, member),
-                    commit(other, 1, 50, member),
-                ];
+                let late = [Pin(home), commit(home, 0, 40, member), commit(other, 1, 50, member)];
                 vec![
                     (ordinary, again(&[Restart(home), Read(other)], member)),
                     (ordinary, by_pins(member)),
@@ -194,13 +187,7 @@ impl Situation {
             Self::MovedTransaction => {
                 vec![(
                     ordinary,
-                    vec![
-                        stage(home),
-                        Pin(other),
-                        Read(home),
-                        Read(other),
-                        EndTxn(home),
-                    ],
+                    vec![stage(home), Pin(other), Read(home), Read(other), EndTxn(home)],
                 )]
             }
         }
@@ -233,10 +220,7 @@ impl Situation {
             loss,
             is_dropped: is_dropped && loss.is_none(),
             conditions,
-            order: order.or(first).unwrap_or(Order {
-                events: Vec::new(),
-                home,
-            }),
+            order: order.or(first).unwrap_or(Order { events: Vec::new(), home }),
         })
     }
 }
@@ -306,18 +290,13 @@ impl Column {
     pub fn of(design: Rules) -> Result<Self, RunError> {
         let player = Player::new(design)?;
         let outcomes = Situation::ALL.map(|situation| situation.outcome(design, &player));
-        Ok(Self {
-            design,
-            outcomes: outcomes.into_iter().collect::<Result<_, _>>()?,
-        })
+        Ok(Self { design, outcomes: outcomes.into_iter().collect::<Result<_, _>>()? })
     }
 
     /// Its figures then show this design beside its own.
     #[must_use]
     pub fn beside(mut self, baseline: Rules) -> Self {
-        self.outcomes
-            .iter_mut()
-            .for_each(|own| own.baseline = baseline);
+        self.outcomes.iter_mut().for_each(|own| own.baseline = baseline);
         self
     }
 
@@ -337,11 +316,7 @@ impl Column {
         let is_own =
             |(rule, variant, _): &(&str, &str, _)| Rules::only(rule, variant) == Some(self.design);
         let (.., [lost, all]) = REPAIRS.into_iter().find(is_own)?;
-        Some(
-            Message::new(keys::SITUATION_REAL_RUNS)
-                .with("lost", lost)
-                .with("all", all),
-        )
+        Some(Message::new(keys::SITUATION_REAL_RUNS).with("lost", lost).with("all", all))
     }
 }
 
@@ -360,10 +335,7 @@ impl Table {
         let designs = Self::designs(chosen);
         let column = |design: &Rules| Ok(self.column(*design)?.beside(chosen.released()));
         Ok(Self {
-            columns: designs
-                .iter()
-                .map(column)
-                .collect::<Result<_, RunError>>()?,
+            columns: designs.iter().map(column).collect::<Result<_, RunError>>()?,
             chosen: (designs.iter().position(|own| *own == chosen)).unwrap_or_default(),
         })
     }
@@ -371,9 +343,8 @@ impl Table {
     /// The release of the chosen design, the repairs that it lacks, that design if it is none of them, and the other release.
     #[must_use]
     pub fn designs(chosen: Rules) -> Vec<Rules> {
-        let repairs = REPAIRS
-            .iter()
-            .filter_map(|(rule, variant, _)| chosen.released().with(rule, variant));
+        let repairs =
+            REPAIRS.iter().filter_map(|(rule, variant, _)| chosen.released().with(rule, variant));
         let mut designs = Vec::from_iter(repairs.filter(|design| !design.is_adopted()));
         if !designs.contains(&chosen) {
             designs.push(chosen);
@@ -388,21 +359,14 @@ impl Table {
     /// As [`Column::of`].
     pub fn column(&self, design: Rules) -> Result<Column, RunError> {
         let known = self.columns.iter().find(|own| own.design == design);
-        known.map_or_else(
-            || Column::of(design),
-            |own| Ok(own.clone().beside(design.released())),
-        )
+        known.map_or_else(|| Column::of(design), |own| Ok(own.clone().beside(design.released())))
     }
 
     /// The heading of the column with this index. That of a chosen repair says so.
     #[must_use]
     pub fn heading(&self, index: usize) -> Message {
         let design = self.columns.get(index).map(|own| own.design);
-        let name = if index == self.chosen {
-            chosen_name
-        } else {
-            design_name
-        };
+        let name = if index == self.chosen { chosen_name } else { design_name };
         name(design.unwrap_or_default())
     }
 
@@ -412,10 +376,7 @@ impl Table {
         let (kaas, own) = self.columns.first().zip(self.columns.get(self.chosen))?;
         let pairs = own.outcomes.iter().zip(&kaas.outcomes);
         let main = pairs.min_by_key(|(own, kaas)| {
-            (
-                own.loss.is_none(),
-                own.loss.is_some() == kaas.loss.is_some(),
-            )
+            (own.loss.is_none(), own.loss.is_some() == kaas.loss.is_some())
         });
         main.map(|(own, _)| own)
     }

@@ -81,10 +81,7 @@ pub(super) struct StoredFiles {
 
 impl StoredFiles {
     pub(super) fn new(version: Version) -> Self {
-        Self {
-            path: version.offsets_path(GROUP).unwrap_or_default(),
-            parsed: Lookup::default(),
-        }
+        Self { path: version.offsets_path(GROUP).unwrap_or_default(), parsed: Lookup::default() }
     }
 
     fn of(&mut self, cluster: &Cluster) -> (Offsets, Fence) {
@@ -129,10 +126,7 @@ impl State {
             let group = cluster.group(GROUP, Some(id));
             Some(Memory {
                 loaded,
-                cached: cluster
-                    .cached_offsets(GROUP, id)
-                    .as_deref()
-                    .map(cached_offsets),
+                cached: cluster.cached_offsets(GROUP, id).as_deref().map(cached_offsets),
                 has_staged: !cluster.pending_offsets(GROUP, id).is_empty(),
                 is_resident: group.is_some(),
                 member: group.and_then(|group| group.members().pop()),
@@ -154,10 +148,7 @@ impl State {
     pub(super) fn normalized(&self) -> Self {
         let mut state = self.clone();
         for partition in [0, 1] {
-            let caches = state
-                .brokers
-                .each_mut()
-                .map(|memory| memory.as_mut()?.cached.as_mut());
+            let caches = state.brokers.each_mut().map(|memory| memory.as_mut()?.cached.as_mut());
             let [first, second] = caches.map(|cached| cached?.get_mut(partition)?.as_mut());
             let stored = state.stored.get_mut(partition).and_then(Option::as_mut);
             let staged = match &mut state.past.transaction {
@@ -169,11 +160,9 @@ impl State {
         let [first, second] =
             (state.brokers.each_mut()).map(|memory| Some(&mut memory.as_mut()?.loaded.version));
         let (assigned, stored) = (&mut state.assigned.version, &mut state.stored_fence);
-        replace_by_rank([first, second, Some(assigned), Some(stored)], |rank| {
-            Fence {
-                controller_epoch: 0,
-                assignment_version: rank,
-            }
+        replace_by_rank([first, second, Some(assigned), Some(stored)], |rank| Fence {
+            controller_epoch: 0,
+            assignment_version: rank,
         });
         state
     }
@@ -190,10 +179,7 @@ impl State {
                 continue;
             };
             let is_controller = self.controller == Some(index);
-            changes.extend(is_whole.then_some(Event::Kill {
-                broker,
-                is_controller,
-            }));
+            changes.extend(is_whole.then_some(Event::Kill { broker, is_controller }));
             changes
                 .extend((self.assigned.coordinator != Some(index)).then_some(Event::Pin(broker)));
             requests.extend(
@@ -208,21 +194,12 @@ impl State {
             }
             requests.extend((!memory.is_resident).then_some(Event::Join(broker)));
             let members = self.past.member.clone().map(Sender::Member);
-            let commit = |partition, by| Event::Commit {
-                broker,
-                partition,
-                offset,
-                by,
-            };
+            let commit = |partition, by| Event::Commit { broker, partition, offset, by };
             for by in members.into_iter().chain([Sender::Assigned]) {
                 requests.extend([commit(0, by.clone()), commit(1, by)]);
             }
-            requests.extend(
-                self.past
-                    .former_member
-                    .clone()
-                    .map(|id| commit(0, Sender::Former(id))),
-            );
+            requests
+                .extend(self.past.former_member.clone().map(|id| commit(0, Sender::Former(id))));
             requests.push(Event::Fetch(broker));
             if self.past.transaction == Transaction::Open {
                 requests.push(Event::Stage { broker, offset });
@@ -259,13 +236,7 @@ impl State {
             return;
         };
         let is_late = before.assigned.coordinator != index_of(broker);
-        for ((flag, old), new) in self
-            .past
-            .is_late
-            .iter_mut()
-            .zip(before.stored)
-            .zip(self.stored)
-        {
+        for ((flag, old), new) in self.past.is_late.iter_mut().zip(before.stored).zip(self.stored) {
             if old != new {
                 *flag = is_late && new.is_some();
             }
@@ -276,26 +247,12 @@ impl State {
     pub(super) fn judge(&self, event: &Event, after: &Self) -> (Vec<Guarantee>, Offsets) {
         let (mut broken, mut due) = (Vec::new(), self.stored);
         match (event, self.past.transaction) {
-            (
-                Event::Commit {
-                    by: Sender::Former(_),
-                    ..
-                },
-                _,
-            ) if after.stored != due => broken.push(Guarantee::FormerMember),
-            (
-                &Event::Commit {
-                    broker,
-                    partition,
-                    offset,
-                    ..
-                },
-                _,
-            ) if after.stored != due => {
+            (Event::Commit { by: Sender::Former(_), .. }, _) if after.stored != due => {
+                broken.push(Guarantee::FormerMember)
+            }
+            (&Event::Commit { broker, partition, offset, .. }, _) if after.stored != due => {
                 let other = 1 - partition;
-                due.get_mut(partition)
-                    .into_iter()
-                    .for_each(|own| *own = Some(offset));
+                due.get_mut(partition).into_iter().for_each(|own| *own = Some(offset));
                 broken.extend((after.stored != due).then(|| match due.get(other) {
                     Some(None) => Guarantee::Delete,
                     _ if self.cached(broker).is_none() => Guarantee::ColdCommit,

@@ -26,8 +26,7 @@ impl stateright::Model for Checked {
     }
 
     fn actions(&self, state: &State, actions: &mut Vec<Self::Action>) {
-        self.0
-            .for_each_successor(state, |event, next| actions.push((event, next)));
+        self.0.for_each_successor(state, |event, next| actions.push((event, next)));
     }
 
     fn next_state(&self, _: &State, (_, next): Self::Action) -> Option<State> {

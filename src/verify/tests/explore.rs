@@ -55,15 +55,9 @@ fn violations_match_the_documented_table() {
         assert!(whole.is_complete);
         rows += &format!(" {} |", wide.states);
     }
-    let heads = variants()
-        .map(|(name, _)| format!(" {name} |"))
-        .collect::<String>();
+    let heads = variants().map(|(name, _)| format!(" {name} |")).collect::<String>();
     let lines = "---|".repeat(columns.len() + 1);
-    golden_table(
-        "RULES.md",
-        &format!("| in every order of events |{heads}\n|{lines}"),
-        &rows,
-    );
+    golden_table("RULES.md", &format!("| in every order of events |{heads}\n|{lines}"), &rows);
     names.sort();
     let files = files("scenarios/explored");
     let found = files.iter().map(|file| format!("{}.json", stem(file)));
@@ -89,9 +83,7 @@ fn verdicts_do_not_depend_on_group_ids() {
     let brokers = Brokers::from_ids(&ids, &ids);
     let ids: Vec<String> = (0..40).map(|number| format!("group-{number}")).collect();
     let at = |slot, nth| {
-        let mut ids = ids
-            .iter()
-            .filter(|id| brokers.route(id).coordinator == Some(slot));
+        let mut ids = ids.iter().filter(|id| brokers.route(id).coordinator == Some(slot));
         ids.nth(nth).unwrap().as_str()
     };
     let usual = broken(&search(WIDE, Rules::default()));
@@ -120,29 +112,16 @@ fn symmetry_reduction_preserves_verdicts() {
         let checked = Checked(Model::of(bounds.brokers, &groups, rules).unwrap());
         let (all, _) = checked.count(bounds.depth);
         // Some variants distinguish the two groups, so no reduction applies.
-        let least = if ASYMMETRIC_VARIANTS.contains(&&*name) {
-            all
-        } else {
-            all / 2
-        };
+        let least = if ASYMMETRIC_VARIANTS.contains(&&*name) { all } else { all / 2 };
         let most = if least == all { all } else { all * 2 / 3 };
-        assert!(
-            (least..=most).contains(&report.states),
-            "{name}: {} of {all}",
-            report.states
-        );
+        assert!((least..=most).contains(&report.states), "{name}: {} of {all}", report.states);
     }
 }
 
 #[test]
 fn state_counts_match_stateright() {
     for (brokers, groups, depth) in [(2, 1, 40), (2, 2, 7), (3, 2, 6)] {
-        let bounds = Bounds {
-            brokers,
-            groups,
-            depth,
-            ..WIDE
-        };
+        let bounds = Bounds { brokers, groups, depth, ..WIDE };
         let report = search(bounds, Rules::default());
         let checked = Checked(Model::new(brokers, groups, Rules::default()).unwrap());
         let found = (report.states, report.changes);
@@ -162,13 +141,8 @@ fn run_to_end(mut explorer: Explorer) -> Report {
 /// Per invariant: id, counterexample length, and whether a scenario reproduces it.
 fn broken(report: &Report) -> Vec<(&'static str, usize, bool)> {
     let verdicts = report.verdicts.iter();
-    let each = verdicts.map(|verdict| {
-        (
-            verdict.invariant,
-            verdict.steps.len(),
-            verdict.scenario.is_some(),
-        )
-    });
+    let each = verdicts
+        .map(|verdict| (verdict.invariant, verdict.steps.len(), verdict.scenario.is_some()));
     each.collect()
 }
 
@@ -182,18 +156,8 @@ fn variants() -> impl Iterator<Item = (String, Rules)> {
     std::iter::once(("the real rules".to_owned(), Rules::default())).chain(broken)
 }
 
-const WIDE: Bounds = Bounds {
-    brokers: 3,
-    groups: 2,
-    depth: 8,
-    states: 10_000_000,
-};
-const EXHAUSTIVE: Bounds = Bounds {
-    brokers: 2,
-    groups: 1,
-    depth: 100,
-    states: 10_000_000,
-};
+const WIDE: Bounds = Bounds { brokers: 3, groups: 2, depth: 8, states: 10_000_000 };
+const EXHAUSTIVE: Bounds = Bounds { brokers: 2, groups: 1, depth: 100, states: 10_000_000 };
 const ASYMMETRIC_VARIANTS: [&str; 4] = [
     "`divisor` `alive-count`",
     "`listedBrokers` `alive-only`",
@@ -205,18 +169,9 @@ const ASYMMETRIC_VARIANTS: [&str; 4] = [
 fn a_shallow_search_takes_the_deeper_counterexamples_of_an_exhaustive_one() {
     let mut rules = Rules::default();
     rules.set("sweep", "owned").unwrap();
-    let bounds = Bounds {
-        brokers: 3,
-        groups: 2,
-        depth: 4,
-        states: u32::MAX,
-    };
+    let bounds = Bounds { brokers: 3, groups: 2, depth: 4, states: u32::MAX };
     let broken = |report: &Report| {
-        report
-            .verdicts
-            .iter()
-            .filter(|verdict| !verdict.steps.is_empty())
-            .count()
+        report.verdicts.iter().filter(|verdict| !verdict.steps.is_empty()).count()
     };
     let (shallow, exhaustive) = (search(bounds, rules), search(bounds.exhaustive(), rules));
     assert!(exhaustive.is_complete && broken(&shallow) < broken(&exhaustive));
@@ -224,12 +179,7 @@ fn a_shallow_search_takes_the_deeper_counterexamples_of_an_exhaustive_one() {
     while both.search(1_000) {}
     let noted = both.bounded_report();
     assert_eq!(broken(&noted), broken(&shallow));
-    assert!(
-        noted
-            .verdicts
-            .iter()
-            .any(|verdict| verdict.broken_after > Some(4))
-    );
+    assert!(noted.verdicts.iter().any(|verdict| verdict.broken_after > Some(4)));
     assert!(broken(&both.combined_report()) >= broken(&exhaustive));
 }
 
@@ -248,9 +198,6 @@ fn a_search_serves_the_designs_that_it_cannot_tell_apart() {
     };
     let adopted = of(Rules::default()).under(other).unwrap();
     assert_eq!(adopted.combined_report(), of(other).combined_report());
-    let unswept = Rules {
-        sweep: Sweep::None,
-        ..other
-    };
+    let unswept = Rules { sweep: Sweep::None, ..other };
     assert!(adopted.under(unswept).is_none());
 }

@@ -12,25 +12,14 @@ use orrery_verify::explore;
 #[test]
 fn generation_goes_back_after_four_events() {
     let (trace, expected) = shortest("{}").unwrap();
-    assert_eq!(
-        trace.events,
-        [
-            "join kaas-1",
-            "join kaas-1",
-            "restart kaas-1",
-            "join kaas-1"
-        ]
-    );
+    assert_eq!(trace.events, ["join kaas-1", "join kaas-1", "restart kaas-1", "join kaas-1"]);
     let steps = [trace.steps.join(",\n  "), expected].join(",\n  ");
     let about =
         r#""name": "a-generation-returns", "title": "The generation of a group never goes back.""#;
     let file =
         format!(r#"{{"scenario": 1, {about}, "flavor": "kaas", {BROKERS}, "steps": [{steps}]}}"#);
     let parsed = scenario::parse(&file).unwrap();
-    golden(
-        "scenarios/offsets/a-generation-returns.json",
-        &parsed.to_text(),
-    );
+    golden("scenarios/offsets/a-generation-returns.json", &parsed.to_text());
     let report = scenario::run(&parsed, None);
     let failed: Vec<_> = report.failures.iter().map(|failure| failure.step).collect();
     let last = u32::try_from(trace.steps.len()).unwrap();
@@ -42,11 +31,7 @@ fn no_faulty_rule_changes_that_unless_nobody_can_join() {
     for (rule, variant) in explore::variants() {
         let found = shortest(&format!(r#"{{"{rule}": "{variant}"}}"#));
         let expected = (variant != "explicit-everywhere").then_some(4);
-        assert_eq!(
-            found.map(|(trace, _)| trace.events.len()),
-            expected,
-            "{rule} {variant}"
-        );
+        assert_eq!(found.map(|(trace, _)| trace.events.len()), expected, "{rule} {variant}");
     }
 }
 
@@ -57,9 +42,8 @@ fn shortest(rules: &str) -> Option<(Trace, String)> {
     let mut seen = BTreeSet::new();
     for _ in 0..EVENTS_MAX {
         let mut next = Vec::new();
-        for (trace, event) in traces
-            .iter()
-            .flat_map(|trace| EVENTS.iter().map(move |event| (trace, event)))
+        for (trace, event) in
+            traces.iter().flat_map(|trace| EVENTS.iter().map(move |event| (trace, event)))
         {
             for broker in event.brokers {
                 let Some(trace) = trace.with(event, broker) else {

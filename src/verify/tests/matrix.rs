@@ -11,12 +11,7 @@ fn a_loss_that_is_longer_than_the_search_counts_as_broken() {
     let (kaas, subject) = (Rules::default(), Subject::Offsets);
     let known = Table::of(kaas).unwrap();
     for depth in 1..=3 {
-        let bounds = Bounds {
-            brokers: 2,
-            groups: 1,
-            depth,
-            states: 100_000,
-        };
+        let bounds = Bounds { brokers: 2, groups: 1, depth, states: 100_000 };
         let mut search = Search::new(subject, kaas, bounds).unwrap();
         while search.advance().unwrap() {}
         let report = search.searched().report;
@@ -25,15 +20,10 @@ fn a_loss_that_is_longer_than_the_search_counts_as_broken() {
             false => Progress::NotRun,
         });
         let words = matrix.rows.iter().map(|row| row.cells[0].text().text());
-        let hold = words
-            .filter(|word| ["holds", "kept"].contains(&word.as_str()))
-            .count();
+        let hold = words.filter(|word| ["holds", "kept"].contains(&word.as_str())).count();
         assert!(hold <= 5, "{depth}");
         let summary = matrix.summary().unwrap().text();
-        assert!(
-            summary.contains(&format!(" {hold} of 9 guarantees hold")),
-            "{summary}"
-        );
+        assert!(summary.contains(&format!(" {hold} of 9 guarantees hold")), "{summary}");
         assert_eq!(
             conclusion(&[matrix]).unwrap().text(),
             format!("kaas 0.3.7 breaks {} of 9 guarantees", 9 - hold)

@@ -34,9 +34,7 @@ pub fn search(design: Rules, depth: u32) -> Report {
 fn verdict(variant: &str, guarantee: Guarantee) -> &'static Verdict {
     let index = DESIGNS.iter().position(|(_, own)| *own == variant).unwrap();
     let mut verdicts = REPORTS[index].verdicts.iter();
-    verdicts
-        .find(|verdict| verdict.invariant == guarantee.id())
-        .unwrap()
+    verdicts.find(|verdict| verdict.invariant == guarantee.id()).unwrap()
 }
 
 fn broken(variant: &str) -> Vec<Guarantee> {
@@ -48,11 +46,7 @@ fn broken(variant: &str) -> Vec<Guarantee> {
 fn table_of_the_rules_has_the_shortest_counterexamples() {
     let mut rows = String::new();
     for guarantee in Guarantee::ALL {
-        rows += &format!(
-            "\n| `{}` | {} |",
-            guarantee.id(),
-            guarantee.sentence().text()
-        );
+        rows += &format!("\n| `{}` | {} |", guarantee.id(), guarantee.sentence().text());
         for (_, variant) in DESIGNS {
             rows += &match verdict(variant, guarantee).steps.len() {
                 0 => " holds |".to_owned(),
@@ -69,15 +63,8 @@ fn counterexamples_match_the_golden_file() {
     let mut text = String::new();
     for ((rule, variant), report) in DESIGNS.iter().zip(&*REPORTS) {
         text += &format!("# {rule}={variant}: {} states\n", report.states);
-        for verdict in report
-            .verdicts
-            .iter()
-            .filter(|verdict| !verdict.steps.is_empty())
-        {
-            let steps = verdict
-                .steps
-                .iter()
-                .map(|step| format!("  {}\n", step.text()));
+        for verdict in report.verdicts.iter().filter(|verdict| !verdict.steps.is_empty()) {
+            let steps = verdict.steps.iter().map(|step| format!("  {}\n", step.text()));
             text += &format!("{}\n{}", verdict.invariant, String::from_iter(steps));
         }
     }
@@ -111,16 +98,10 @@ fn loading_an_uncached_group_leaves_the_stale_cache() {
 #[test]
 fn after_move_has_holes_with_and_without_a_transaction() {
     let holes = broken("after-move");
-    for hole in [
-        Guarantee::StaleCommit,
-        Guarantee::LateCommit,
-        Guarantee::EndTxn,
-    ] {
+    for hole in [Guarantee::StaleCommit, Guarantee::LateCommit, Guarantee::EndTxn] {
         assert!(holes.contains(&hole), "{hole:?}");
     }
-    let scenario = verdict("after-move", Guarantee::StaleCommit)
-        .scenario
-        .as_ref();
+    let scenario = verdict("after-move", Guarantee::StaleCommit).scenario.as_ref();
     assert!(!scenario.unwrap().contains("EndTxn"));
 }
 
@@ -139,20 +120,13 @@ fn always_closes_the_holes_but_accepts_a_former_member() {
         Guarantee::EndTxn,
         Guarantee::MovedTransaction,
     ];
-    assert!(
-        closed.iter().all(|guarantee| !holes.contains(guarantee)),
-        "{holes:?}"
-    );
+    assert!(closed.iter().all(|guarantee| !holes.contains(guarantee)), "{holes:?}");
     assert!(holes.contains(&Guarantee::FormerMember));
 }
 
 #[test]
 fn member_check_misses_assign_and_a_reused_member_id() {
-    let cold = verdict("member", Guarantee::ColdCommit)
-        .steps
-        .last()
-        .unwrap()
-        .text();
+    let cold = verdict("member", Guarantee::ColdCommit).steps.last().unwrap().text();
     assert!(cold.contains("assign()"), "{cold}");
     assert!(broken("member").contains(&Guarantee::FormerMember));
 }

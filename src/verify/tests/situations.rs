@@ -11,16 +11,8 @@ fn assert_agrees_with_the_search(design: Rules) {
     let (report, column) = (search(design, DEPTH), Column::of(design).unwrap());
     for outcome in column.outcomes {
         let id = outcome.situation.guarantee().id();
-        let verdict = report
-            .verdicts
-            .iter()
-            .find(|own| own.invariant == id)
-            .unwrap();
-        assert_eq!(
-            outcome.loss.is_some(),
-            !verdict.steps.is_empty(),
-            "{id}: {design:?}"
-        );
+        let verdict = report.verdicts.iter().find(|own| own.invariant == id).unwrap();
+        assert_eq!(outcome.loss.is_some(), !verdict.steps.is_empty(), "{id}: {design:?}");
     }
 }
 
@@ -39,9 +31,7 @@ fn every_repair_and_combination_loses_offsets_where_the_search_finds_a_loss() {
 fn every_other_rule_loses_offsets_where_the_search_finds_a_loss() {
     let designs = proposed_variants().chain(faulty_variants());
     let designs = designs.map(|(rule, variant)| Rules::only(rule, variant).unwrap());
-    designs
-        .filter(|design| !design.changes_offsets())
-        .for_each(assert_agrees_with_the_search);
+    designs.filter(|design| !design.changes_offsets()).for_each(assert_agrees_with_the_search);
 }
 
 #[test]
@@ -66,10 +56,7 @@ fn the_table_has_the_losses_of_real_brokers() {
         row(Situation::BothAccept),
         "rewound | rewound | rewound | kept | rewound | rewound"
     );
-    assert_eq!(
-        row(Situation::Transaction),
-        "erased | erased | erased | kept | erased | kept"
-    );
+    assert_eq!(row(Situation::Transaction), "erased | erased | erased | kept | erased | kept");
     assert_eq!(
         row(Situation::MovedTransaction),
         "kept | kept | erased | kept | kept | dropped if not yet stored"
@@ -85,10 +72,7 @@ fn the_main_outcome_is_a_loss_if_the_design_has_one() {
         ("always", Situation::FirstCommit),
     ] {
         let table = Table::of(Rules::only("offsetsLoad", variant).unwrap()).unwrap();
-        assert_eq!(
-            (table.columns.len(), table.main_outcome().unwrap().situation),
-            (6, situation)
-        );
+        assert_eq!((table.columns.len(), table.main_outcome().unwrap().situation), (6, situation));
     }
 }
 
@@ -97,16 +81,8 @@ fn a_combination_has_a_column_of_its_own_and_no_real_runs() {
     let mut design = Rules::only("offsetsLoad", "always").unwrap();
     design.set("placement", "rendezvous").unwrap();
     let table = Table::of(design).unwrap();
-    let real = Vec::from_iter(
-        table
-            .columns
-            .iter()
-            .map(|column| column.real_runs().is_some()),
-    );
-    assert_eq!(
-        (table.chosen, real),
-        (5, vec![true, true, true, true, true, false, false])
-    );
+    let real = Vec::from_iter(table.columns.iter().map(|column| column.real_runs().is_some()));
+    assert_eq!((table.chosen, real), (5, vec![true, true, true, true, true, false, false]));
 }
 
 #[test]
@@ -114,15 +90,8 @@ fn a_stale_cache_is_shown_by_a_second_crash_and_not_by_a_pin() {
     let table = Table::of(Rules::only("offsetsLoad", "if-uncached").unwrap()).unwrap();
     let sequence = table.main_outcome().unwrap().sequence().unwrap();
     let text = Vec::from_iter(sequence.sentences.iter().map(|sentence| sentence.text())).join("\n");
-    assert_eq!(
-        (text.matches("crashes").count(), text.contains("pin")),
-        (2, false),
-        "{text}"
-    );
-    assert_eq!(
-        sequence.runs[1].result.text(),
-        "Partition 0 is rewound from 40 to 10"
-    );
+    assert_eq!((text.matches("crashes").count(), text.contains("pin")), (2, false), "{text}");
+    assert_eq!(sequence.runs[1].result.text(), "Partition 0 is rewound from 40 to 10");
 }
 
 #[test]
@@ -130,34 +99,11 @@ fn kaas_0_3_63_keeps_offsets_in_a_first_failover_and_rewinds_them_on_a_return() 
     let table = Table::of(Rules::of(Version::V0_3_63)).unwrap();
     let words =
         |column: &Column| Vec::from_iter(column.outcomes.iter().map(|own| own.qualified().text()));
-    let [own, .., old] = &table.columns[..] else {
-        panic!()
-    };
-    assert_eq!(
-        words(own),
-        [
-            "kept",
-            "rewound",
-            "rewound",
-            "kept",
-            "dropped if not yet stored"
-        ]
-    );
-    assert_eq!(
-        words(old),
-        ["erased", "rewound", "rewound", "erased", "kept"]
-    );
+    let [own, .., old] = &table.columns[..] else { panic!() };
+    assert_eq!(words(own), ["kept", "rewound", "rewound", "kept", "dropped if not yet stored"]);
+    assert_eq!(words(old), ["erased", "rewound", "rewound", "erased", "kept"]);
     let repaired = Table::of(own.design.with("offsetsLoad", "always").unwrap()).unwrap();
-    assert_eq!(
-        repaired.main_outcome().unwrap().situation,
-        Situation::Return
-    );
-    let ran = table
-        .columns
-        .iter()
-        .filter(|column| column.real_runs().is_some());
-    assert_eq!(
-        Vec::from_iter(ran.map(|column| column.design)),
-        [Rules::of(Version::V0_3_7)]
-    );
+    assert_eq!(repaired.main_outcome().unwrap().situation, Situation::Return);
+    let ran = table.columns.iter().filter(|column| column.real_runs().is_some());
+    assert_eq!(Vec::from_iter(ran.map(|column| column.design)), [Rules::of(Version::V0_3_7)]);
 }

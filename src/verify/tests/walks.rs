@@ -39,15 +39,9 @@ fn random_walks_keep_invariants_and_match_the_simulation() {
             println!("{}", walk.story().unwrap().to_text());
         }
         if !simulation_agrees(&walk) {
-            let short = walk
-                .shortened(|walk| !simulation_agrees(walk))
-                .story()
-                .unwrap();
+            let short = walk.shortened(|walk| !simulation_agrees(walk)).story().unwrap();
             let report = scenario::run(&short, None).to_text("walk");
-            panic!(
-                "a whole cluster does something else:\n{}{report}",
-                short.to_text()
-            );
+            panic!("a whole cluster does something else:\n{}{report}", short.to_text());
         }
     });
 }
@@ -70,10 +64,8 @@ fn long_counterexamples_shrink() {
                 let failed = verdict.scenario.map(|story| {
                     let story = scenario::parse(&story).unwrap();
                     let failures = scenario::run(&story, None).failures;
-                    let failed: Vec<_> = failures
-                        .iter()
-                        .map(|failure| failure.step as usize)
-                        .collect();
+                    let failed: Vec<_> =
+                        failures.iter().map(|failure| failure.step as usize).collect();
                     failed == [story.steps.len() - 1]
                 });
                 let (long, short) = (walk.events(), verdict.steps.len());
@@ -90,20 +82,8 @@ fn long_counterexamples_shrink() {
         ("rendezvous", "first-entry-confirms", 23, 3, Some(true)),
         ("group-quiet", "entries-outlive-silence", 31, 3, Some(true)),
         ("group-quiet", "no-move-without-cause", 85, 7, Some(true)),
-        (
-            "explicit-only",
-            "a-sweep-spares-its-own",
-            178,
-            8,
-            Some(true),
-        ),
-        (
-            "explicit-everywhere",
-            "every-group-is-served",
-            1,
-            1,
-            Some(true),
-        ),
+        ("explicit-only", "a-sweep-spares-its-own", 178, 8, Some(true)),
+        ("explicit-everywhere", "every-group-is-served", 1, 1, Some(true)),
         ("owned", "no-ghosts-after-a-sweep", 187, 8, Some(true)),
         ("none", "no-ghosts-after-a-sweep", 121, 7, Some(true)),
         ("off", "lists-are-filtered", 121, 6, None),

@@ -24,20 +24,12 @@ pub struct Command {
 impl Command {
     /// A command without a shortcut.
     pub fn new(label: String, run: Callback<()>) -> Self {
-        Self {
-            run: Some(run),
-            ..Self::hint(label, &[])
-        }
+        Self { run: Some(run), ..Self::hint(label, &[]) }
     }
 
     /// A line in the help for keys that a component handles itself.
     pub fn hint(label: String, keys: &'static [&'static str]) -> Self {
-        Self {
-            label,
-            keys,
-            run: None,
-            works_in_fields: false,
-        }
+        Self { label, keys, run: None, works_in_fields: false }
     }
 
     #[must_use]
@@ -48,10 +40,7 @@ impl Command {
     /// Makes the shortcut work in text fields and menus too.
     #[must_use]
     pub fn in_fields(self) -> Self {
-        Self {
-            works_in_fields: true,
-            ..self
-        }
+        Self { works_in_fields: true, ..self }
     }
 }
 
@@ -72,10 +61,7 @@ pub fn use_commands<F>(section: Key, commands: F)
 where
     F: Fn() -> Vec<Command> + 'static,
 {
-    let latest = Provider {
-        section,
-        commands: Rc::new(commands),
-    };
+    let latest = Provider { section, commands: Rc::new(commands) };
     // Not in an effect: a key can be pressed between a render and its effects.
     let provider = use_mut_ref(|| latest.clone());
     provider.replace(latest);
@@ -90,15 +76,10 @@ where
 /// All current commands with their help sections, in mount order.
 pub fn all() -> Vec<(Key, Command)> {
     let providers = PROVIDERS.with_borrow(Vec::clone);
-    let commands = providers
-        .iter()
-        .filter_map(Weak::upgrade)
-        .flat_map(|provider| {
-            let Provider { section, commands } = provider.borrow().clone();
-            commands()
-                .into_iter()
-                .map(move |command| (section, command))
-        });
+    let commands = providers.iter().filter_map(Weak::upgrade).flat_map(|provider| {
+        let Provider { section, commands } = provider.borrow().clone();
+        commands().into_iter().map(move |command| (section, command))
+    });
     commands.collect()
 }
 
@@ -106,11 +87,8 @@ pub fn all() -> Vec<(Key, Command)> {
 pub fn handle_key(event: &KeyboardEvent, single_keys: bool) {
     let name = shortcut_name(event);
     let target = event.target_dyn_into::<Element>();
-    let is_within = |selector| {
-        target
-            .as_ref()
-            .is_some_and(|target| dom::is_within(target, selector))
-    };
+    let is_within =
+        |selector| target.as_ref().is_some_and(|target| dom::is_within(target, selector));
     if event.alt_key()
         || event.default_prevented()
         || is_composing(event)

@@ -25,13 +25,8 @@ impl OpenedCopy {
         match self {
             Self::Volume(opened) => opened.path(),
             Self::Tables(opened) => {
-                let mut tops = opened
-                    .report
-                    .files
-                    .iter()
-                    .map(|path| path.split('/').next());
-                tops.next()?
-                    .filter(|first| tops.all(|top| top == Some(first)))
+                let mut tops = opened.report.files.iter().map(|path| path.split('/').next());
+                tops.next()?.filter(|first| tops.all(|top| top == Some(first)))
             }
         }
     }
@@ -62,14 +57,12 @@ impl OpenedCopy {
     /// Fails if the copies are of two systems.
     pub fn before<'a>(&'a self, after: &'a Self) -> Result<Pair<'a>, String> {
         let (copies, extras) = match (self, after) {
-            (Self::Volume(old), Self::Volume(new)) => (
-                Copies::Volumes([&old.volume, &new.volume]),
-                [&old.extras, &new.extras],
-            ),
-            (Self::Tables(old), Self::Tables(new)) => (
-                Copies::Tables([&old.tables, &new.tables]),
-                [&old.extras, &new.extras],
-            ),
+            (Self::Volume(old), Self::Volume(new)) => {
+                (Copies::Volumes([&old.volume, &new.volume]), [&old.extras, &new.extras])
+            }
+            (Self::Tables(old), Self::Tables(new)) => {
+                (Copies::Tables([&old.tables, &new.tables]), [&old.extras, &new.extras])
+            }
             (tables @ Self::Tables(_), _) | (_, tables) => {
                 return Err(say(keys::PAIR_MIXED).name("name", &tables.label()).text());
             }
@@ -85,9 +78,7 @@ impl OpenedCopy {
             Self::Tables(opened) => Document::of_tables(opened)?,
         };
         if before.is_some() {
-            document = document
-                .after(before)
-                .with_title(|locale| title.text_in(locale));
+            document = document.after(before).with_title(|locale| title.text_in(locale));
         }
         let route = Route::of(View::Diagnose);
         Ok(Open { document, route })

@@ -66,14 +66,11 @@ impl Diagnosis {
             task.advance(batch.start, total).await?;
             for (report, index) in lazy.groups(volume, batch.clone()).zip(batch) {
                 let kinds = lazy.group_kinds(volume, index);
-                let offsets = volume
-                    .file_of(&report.group_id)
-                    .and_then(|file| file.content.loaded());
+                let offsets =
+                    volume.file_of(&report.group_id).and_then(|file| file.content.loaded());
                 groups.push(GroupRow {
                     report,
-                    fence: offsets
-                        .map(|file| file.fence)
-                        .filter(|fence| fence.is_set()),
+                    fence: offsets.map(|file| file.fence).filter(|fence| fence.is_set()),
                     worst: kinds.iter().map(|kind| (kind.severity, kind.name)).min(),
                     finding_count: kinds.len(),
                 });
@@ -84,11 +81,8 @@ impl Diagnosis {
             task.advance(groups.len() + batch.start, total).await?;
             findings.extend(lazy.findings(volume, batch));
         }
-        let kinds = lazy
-            .findings_by_kind(usize::MAX)
-            .into_iter()
-            .map(|kind| kind.indexes)
-            .collect();
+        let kinds =
+            lazy.findings_by_kind(usize::MAX).into_iter().map(|kind| kind.indexes).collect();
         let mut answer = lazy.draft(volume, None).finish();
         answer.answer.target = Target::of(extras);
         Ok(Self {
@@ -105,10 +99,7 @@ impl Diagnosis {
 
     /// The findings with their indexes, worst first.
     pub fn ranked(&self) -> impl Iterator<Item = (usize, &Problem)> {
-        self.kinds
-            .iter()
-            .flatten()
-            .map(|&index| (index, &self.findings[index]))
+        self.kinds.iter().flatten().map(|&index| (index, &self.findings[index]))
     }
 }
 
@@ -130,7 +121,5 @@ pub async fn analyze(
 }
 
 fn batches(count: usize) -> impl Iterator<Item = Range<usize>> {
-    (0..count)
-        .step_by(BATCH)
-        .map(move |start| start..count.min(start + BATCH))
+    (0..count).step_by(BATCH).map(move |start| start..count.min(start + BATCH))
 }

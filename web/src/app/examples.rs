@@ -54,28 +54,14 @@ impl Question {
     const fn parts(self) -> (usize, Key, Key) {
         match self {
             Self::Both => (0, keys::EXAMPLE_BOTH_QUESTION, keys::EXAMPLE_BOTH_TEXT),
-            Self::Restart => (
-                1,
-                keys::EXAMPLE_RESTART_QUESTION,
-                keys::EXAMPLE_RESTART_TEXT,
-            ),
+            Self::Restart => (1, keys::EXAMPLE_RESTART_QUESTION, keys::EXAMPLE_RESTART_TEXT),
             Self::Sweep => (0, keys::EXAMPLE_SWEEP_QUESTION, keys::EXAMPLE_SWEEP_TEXT),
-            Self::ScaleUp => (
-                1,
-                keys::EXAMPLE_SCALE_UP_QUESTION,
-                keys::EXAMPLE_SCALE_UP_TEXT,
-            ),
+            Self::ScaleUp => (1, keys::EXAMPLE_SCALE_UP_QUESTION, keys::EXAMPLE_SCALE_UP_TEXT),
             Self::Crash => (1, keys::EXAMPLE_CRASH_QUESTION, keys::EXAMPLE_CRASH_TEXT),
-            Self::WrongHash => (
-                0,
-                keys::EXAMPLE_WRONG_HASH_QUESTION,
-                keys::EXAMPLE_WRONG_HASH_TEXT,
-            ),
-            Self::Protocol => (
-                1,
-                keys::EXAMPLE_PROTOCOL_QUESTION,
-                keys::EXAMPLE_PROTOCOL_TEXT,
-            ),
+            Self::WrongHash => {
+                (0, keys::EXAMPLE_WRONG_HASH_QUESTION, keys::EXAMPLE_WRONG_HASH_TEXT)
+            }
+            Self::Protocol => (1, keys::EXAMPLE_PROTOCOL_QUESTION, keys::EXAMPLE_PROTOCOL_TEXT),
         }
     }
 }
@@ -90,50 +76,26 @@ struct Prepared {
 
 /// In menu order.
 pub const EXAMPLES: &[Example] = &[
-    Example {
-        title: keys::EXAMPLE_FIRST,
-        content: Content::FirstVisit,
-    },
+    Example { title: keys::EXAMPLE_FIRST, content: Content::FirstVisit },
     Example::prepared(keys::EXAMPLE_BOTH, Question::Both, || {
-        Prepared::new(
-            vec![DocumentAction::Show(Systems::Both)],
-            Edit::Kill("kaas-2".into()),
-        )
+        Prepared::new(vec![DocumentAction::Show(Systems::Both)], Edit::Kill("kaas-2".into()))
     }),
     Example::prepared(keys::EXAMPLE_RESTART, Question::Restart, rolling_restart),
     Example::prepared(keys::EXAMPLE_SWEEP, Question::Sweep, || {
         Prepared::new(Vec::new(), Edit::AddBroker(None))
     }),
-    Example::prepared(
-        keys::EXAMPLE_SCALE_UP,
-        Question::ScaleUp,
-        scale_out_with_pins,
-    ),
+    Example::prepared(keys::EXAMPLE_SCALE_UP, Question::ScaleUp, scale_out_with_pins),
     Example::prepared(keys::EXAMPLE_CRASH, Question::Crash, || {
         Prepared::new(vec![pin(&["email", "orders"], "kaas-1")], kill())
     }),
-    Example::prepared(
-        keys::EXAMPLE_WRONG_HASH,
-        Question::WrongHash,
-        hash_over_alive_brokers,
-    ),
-    Example::prepared(
-        keys::PROTOCOL_EXAMPLE,
-        Question::Protocol,
-        consumer_protocol,
-    ),
-    Example {
-        title: keys::EXAMPLE_VOLUME,
-        content: Content::SampleVolume,
-    },
+    Example::prepared(keys::EXAMPLE_WRONG_HASH, Question::WrongHash, hash_over_alive_brokers),
+    Example::prepared(keys::PROTOCOL_EXAMPLE, Question::Protocol, consumer_protocol),
+    Example { title: keys::EXAMPLE_VOLUME, content: Content::SampleVolume },
 ];
 
 impl Example {
     const fn prepared(title: Key, question: Question, prepare: fn() -> Prepared) -> Self {
-        Self {
-            title,
-            content: Content::Prepared(prepare, question),
-        }
+        Self { title, content: Content::Prepared(prepare, question) }
     }
 
     /// The question of an example that stands just before its event.
@@ -169,12 +131,7 @@ impl Example {
 impl Prepared {
     /// On the cluster of the first visit.
     fn new(before: Vec<DocumentAction>, event: Edit) -> Self {
-        Self {
-            start: Document::example(),
-            before,
-            event,
-            route: Route::default(),
-        }
+        Self { start: Document::example(), before, event, route: Route::default() }
     }
 }
 
@@ -207,21 +164,12 @@ fn kill() -> Edit {
 
 fn pin(groups: &[&str], broker: &str) -> DocumentAction {
     let groups = groups.iter().map(|id| (*id).into()).collect();
-    Edit::Pin {
-        groups,
-        broker: Some(broker.into()),
-    }
-    .into()
+    Edit::Pin { groups, broker: Some(broker.into()) }.into()
 }
 
 fn rolling_restart() -> Prepared {
-    let groups = (1..=20)
-        .map(|number| format!("group-{number}").into())
-        .collect();
-    let groups = Edit::AddGroups {
-        groups,
-        kind: NewGroups::Consumers(1),
-    };
+    let groups = (1..=20).map(|number| format!("group-{number}").into()).collect();
+    let groups = Edit::AddGroups { groups, kind: NewGroups::Consumers(1) };
     Prepared {
         start: Document::empty(),
         ..Prepared::new(
@@ -233,17 +181,11 @@ fn rolling_restart() -> Prepared {
 
 /// The hash over four brokers would move these two.
 fn scale_out_with_pins() -> Prepared {
-    Prepared::new(
-        vec![pin(&["billing", "fraud-check"], "kaas-1")],
-        Edit::AddBroker(None),
-    )
+    Prepared::new(vec![pin(&["billing", "fraud-check"], "kaas-1")], Edit::AddBroker(None))
 }
 
 fn hash_over_alive_brokers() -> Prepared {
-    let rule = Edit::SetRule {
-        rule: "divisor".into(),
-        variant: "alive-count".into(),
-    };
+    let rule = Edit::SetRule { rule: "divisor".into(), variant: "alive-count".into() };
     Prepared {
         route: Route::default().after(Setting::Comparison(Some(Comparison::Rules)).into()),
         ..Prepared::new(vec![rule.into()], kill())
@@ -251,10 +193,8 @@ fn hash_over_alive_brokers() -> Prepared {
 }
 
 fn consumer_protocol() -> Prepared {
-    let groups = Edit::AddGroups {
-        groups: vec!["orders".into()],
-        kind: NewGroups::ConsumerProtocol(2),
-    };
+    let groups =
+        Edit::AddGroups { groups: vec!["orders".into()], kind: NewGroups::ConsumerProtocol(2) };
     Prepared {
         start: Document::empty(),
         before: vec![
@@ -262,11 +202,7 @@ fn consumer_protocol() -> Prepared {
             DocumentAction::StartWithBrokers(3),
             groups.into(),
         ],
-        event: Edit::AddConsumers {
-            group: "orders".into(),
-            count: 1,
-            settings: None,
-        },
+        event: Edit::AddConsumers { group: "orders".into(), count: 1, settings: None },
         route: group_route(&Route::default(), "orders"),
     }
 }
@@ -285,15 +221,8 @@ mod tests {
 
     /// The example with this title as it opens, and at its end.
     fn played(title: Key) -> (Document, Document) {
-        let before = opened(
-            EXAMPLES
-                .iter()
-                .find(|example| example.title == title)
-                .unwrap(),
-        );
-        let after = before
-            .apply(DocumentAction::SeekTime(before.end()))
-            .unwrap();
+        let before = opened(EXAMPLES.iter().find(|example| example.title == title).unwrap());
+        let after = before.apply(DocumentAction::SeekTime(before.end())).unwrap();
         (before, after)
     }
 
@@ -301,22 +230,12 @@ mod tests {
     fn every_example_opens_before_its_event_with_groups_and_no_skipped_step() {
         for example in EXAMPLES {
             let (document, title) = (opened(example), t(example.title));
-            assert!(
-                document
-                    .title()
-                    .to_lowercase()
-                    .ends_with(&title.to_lowercase()),
-                "{title}"
-            );
+            assert!(document.title().to_lowercase().ends_with(&title.to_lowercase()), "{title}");
             assert!(!document.primary().scene().groups.is_empty(), "{title}");
             assert_eq!(document.primary().skipped(), [], "{title}");
             let has_event = matches!(example.content, Content::Prepared(..));
             assert_eq!(Example::question(&document).is_some(), has_event, "{title}");
-            assert_eq!(
-                document.actions_started() < document.actions().len(),
-                has_event,
-                "{title}"
-            );
+            assert_eq!(document.actions_started() < document.actions().len(), has_event, "{title}");
         }
     }
 
@@ -335,33 +254,17 @@ mod tests {
     #[test]
     fn the_events_show_what_the_titles_say() {
         let (_, swept) = played(keys::EXAMPLE_SWEEP);
-        assert!(
-            swept
-                .phases()
-                .iter()
-                .any(|phase| phase.kind == PhaseKind::Sweep)
-        );
+        assert!(swept.phases().iter().any(|phase| phase.kind == PhaseKind::Sweep));
 
         let (before, scaled) = played(keys::EXAMPLE_SCALE_UP);
         let (before, scaled) = (before.primary().scene(), scaled.primary().scene());
         let pinned = before.groups.iter().filter(|group| group.pinned);
         let pinned = Vec::from_iter(pinned.map(|group| scaled.group(&group.id).unwrap()));
         assert!(scaled.moved > 0 && !pinned.is_empty());
-        assert!(
-            pinned
-                .iter()
-                .all(|group| !group.moved && group.coordinator != group.hash_broker)
-        );
+        assert!(pinned.iter().all(|group| !group.moved && group.coordinator != group.hash_broker));
 
         let (_, crashed) = played(keys::EXAMPLE_CRASH);
-        assert_eq!(
-            crashed
-                .outcome(crashed.primary().flavor())
-                .unwrap()
-                .effects
-                .pins_removed,
-            2
-        );
+        assert_eq!(crashed.outcome(crashed.primary().flavor()).unwrap().effects.pins_removed, 2);
 
         let (_, both) = played(keys::EXAMPLE_BOTH);
         assert!(both.runs().iter().all(|run| run.scene().moved > 1));
@@ -369,9 +272,7 @@ mod tests {
         let (_, faulty) = played(keys::EXAMPLE_WRONG_HASH);
         assert!(faulty.primary().scene().moved > 4);
         let label = faulty.apply(DocumentAction::Undo).unwrap();
-        let label = block_on(async |task| open::computed(label, task).await)
-            .unwrap()
-            .undo_label();
+        let label = block_on(async |task| open::computed(label, task).await).unwrap().undo_label();
         assert!(label.unwrap().contains("Hash over alive brokers"));
     }
 }

@@ -15,11 +15,7 @@ use crate::platform::browser;
 /// Parses the array one element at a time.
 pub async fn read(json: &str, task: &Task) -> TaskResult<Vec<File>> {
     let mut files = Vec::new();
-    let mut rest = json
-        .trim()
-        .strip_prefix('[')
-        .ok_or_else(damaged)?
-        .trim_start();
+    let mut rest = json.trim().strip_prefix('[').ok_or_else(damaged)?.trim_start();
     while rest != "]" {
         if !files.is_empty() {
             rest = rest.strip_prefix(',').ok_or_else(damaged)?;
@@ -58,10 +54,7 @@ pub async fn write(volumes: &[impl AsRef<[File]>], task: &Task) -> TaskResult<Bl
 /// The JSON of a file in short pieces, because an `assignment.json` can have many megabytes.
 fn json_pieces(file: &File) -> impl Iterator<Item = String> {
     const TEXT_START: &str = r#""text":""#;
-    let emptied = FileView {
-        text: file.text.as_ref().map(|_| ""),
-        ..file.view()
-    };
+    let emptied = FileView { text: file.text.as_ref().map(|_| ""), ..file.view() };
     let mut head = to_json(&emptied.to_file());
     let text_at = head.find(TEXT_START).map_or(0, |at| at + TEXT_START.len());
     let tail = head.split_off(text_at);
@@ -110,19 +103,9 @@ mod tests {
     #[test]
     fn reads_exactly_what_serde_reads() {
         let file = r#"{"path":"a],","text":"\u003c"}"#;
-        for template in [
-            "[]",
-            " [ ] ",
-            "[F]",
-            "[ F ,\nF ]\n",
-            "",
-            "[",
-            "[F",
-            "[F,]",
-            "[F F]",
-            "[F]]",
-            "[1]",
-        ] {
+        for template in
+            ["[]", " [ ] ", "[F]", "[ F ,\nF ]\n", "", "[", "[F", "[F,]", "[F F]", "[F]]", "[1]"]
+        {
             let json = template.replace('F', file);
             let files = block_on(async |task| read(&json, task).await);
             assert_eq!(files.ok(), serde_json::from_str(&json).ok(), "{template}");

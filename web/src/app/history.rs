@@ -34,9 +34,7 @@ impl Source {
         let (name, token) = address::fragment_parameters()
             .into_iter()
             .find(|(name, _)| name == "volume" || name == "lab")?;
-        let is_token = token
-            .chars()
-            .all(|c| c.is_ascii_alphanumeric() || c == '-' || c == '_');
+        let is_token = token.chars().all(|c| c.is_ascii_alphanumeric() || c == '-' || c == '_');
         is_token.then(|| match name.as_str() {
             "lab" => Self::Lab(token.into()),
             _ => Self::Server(token.into()),
@@ -68,17 +66,10 @@ impl Entry {
 /// Writes the state to the history. Another document, view, selection or lesson adds an entry.
 pub fn record(key: &DocumentKey, route: &Route, source: Option<&Source>) {
     let is_new_page = Entry::current().is_some_and(|entry| {
-        !parse_route(&entry.route)
-            .unwrap_or_default()
-            .is_same_page(route)
-            || entry.document != *key
+        !parse_route(&entry.route).unwrap_or_default().is_same_page(route) || entry.document != *key
     });
     // The entries of an iframe would take over the Back button of the page around it.
-    let write = if is_new_page && !is_embedded() {
-        address::push
-    } else {
-        address::replace
-    };
+    let write = if is_new_page && !is_embedded() { address::push } else { address::replace };
     write(&entry_text(key, route), &fragment(route, source));
 }
 
@@ -122,14 +113,9 @@ pub async fn resolve(task: &Task) -> TaskResult<Loaded> {
         (Some(source), _) => source.load(task).await?,
         (None, Some(current)) => current,
         (None, None) => match handover::embedded(task).await? {
-            Some(embedded) => Loaded {
-                key: DocumentKey::embedded(),
-                ..embedded
-            },
+            Some(embedded) => Loaded { key: DocumentKey::embedded(), ..embedded },
             None if lesson.is_some() => Loaded::example(),
-            None => storage::load_latest(task)
-                .await?
-                .with_notice(lab::missing_token()),
+            None => storage::load_latest(task).await?.with_notice(lab::missing_token()),
         },
     };
     if let Some(route) = parse_route(&address::fragment_parameters()) {
@@ -154,24 +140,18 @@ async fn revisit(key: &DocumentKey, source: Option<Source>, task: &Task) -> Task
         return match server.load(task).await {
             Err(TaskError::Failed(reason)) => {
                 let stored = storage::load(key, task).await?.ok_or(reason)?;
-                Ok(Loaded {
-                    notice: Some(t(keys::OPEN_SERVER_COPY)),
-                    ..stored
-                })
+                Ok(Loaded { notice: Some(t(keys::OPEN_SERVER_COPY)), ..stored })
             }
-            result => result.map(|loaded| Loaded {
-                drafts: storage::drafts_of(key),
-                ..loaded
-            }),
+            result => result.map(|loaded| Loaded { drafts: storage::drafts_of(key), ..loaded }),
         };
     }
     match (storage::load(key, task).await?, source) {
         (Some(stored), _) => Ok(stored),
         (None, Some(source)) => source.load(task).await,
         (None, None) if key.is_example() => Ok(Loaded::example()),
-        (None, None) if key.is_embedded() => Ok(handover::embedded(task)
-            .await?
-            .ok_or_else(|| t(keys::OPEN_NOT_STORED))?),
+        (None, None) if key.is_embedded() => {
+            Ok(handover::embedded(task).await?.ok_or_else(|| t(keys::OPEN_NOT_STORED))?)
+        }
         (None, None) => Err(t(keys::OPEN_NOT_STORED).into()),
     }
 }
@@ -179,17 +159,11 @@ async fn revisit(key: &DocumentKey, source: Option<Source>, task: &Task) -> Task
 /// Returns `None` if no parameter is part of a route.
 fn parse_route(parameters: &[(String, String)]) -> Option<Route> {
     let mut route = Route::default();
-    let known = parameters
-        .iter()
-        .filter_map(|(name, value)| route.set_parameter(name, value))
-        .count();
+    let known =
+        parameters.iter().filter_map(|(name, value)| route.set_parameter(name, value)).count();
     (known > 0).then_some(route)
 }
 
 fn entry_text(key: &DocumentKey, route: &Route) -> String {
-    serde_json::json!(Entry {
-        document: key.clone(),
-        route: route.parameters()
-    })
-    .to_string()
+    serde_json::json!(Entry { document: key.clone(), route: route.parameters() }).to_string()
 }

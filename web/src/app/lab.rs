@@ -80,11 +80,7 @@ impl Lab {
     async fn restore(&self) -> Result<(), String> {
         match request(&self.token, "checkpoint", None).await?.as_str() {
             "" => Ok(()),
-            checkpoint => self
-                .follower
-                .borrow_mut()
-                .restore(checkpoint)
-                .map_err(describe),
+            checkpoint => self.follower.borrow_mut().restore(checkpoint).map_err(describe),
         }
     }
 
@@ -98,17 +94,9 @@ impl Lab {
         };
         // Leaving the lab and returning to it can start a second update meanwhile.
         if from == self.follower.borrow().received() {
-            self.follower
-                .borrow_mut()
-                .receive(&updates)
-                .map_err(describe)?;
+            self.follower.borrow_mut().receive(&updates).map_err(describe)?;
         }
-        while !self
-            .follower
-            .borrow_mut()
-            .advance(SLICE)
-            .map_err(describe)?
-        {
+        while !self.follower.borrow_mut().advance(SLICE).map_err(describe)? {
             browser::yield_now().await;
         }
         Ok(self.follower.borrow().remaining())
@@ -116,10 +104,7 @@ impl Lab {
 
     /// Makes an edit in the lab. Its effect arrives with the next update.
     pub fn edit(&self, session: &Session, edit: &Edit) {
-        let (token, steps) = (
-            self.token.clone(),
-            session.lab_steps(edit).map_err(describe),
-        );
+        let (token, steps) = (self.token.clone(), session.lab_steps(edit).map_err(describe));
         wasm_bindgen_futures::spawn_local(async move {
             let sent = async { request(&token, "steps", Some(&steps?)).await };
             if let Err(reason) = sent.await {
@@ -148,9 +133,7 @@ async fn drill_status(token: &str) -> Result<Option<(u32, DrillStatus)>, String>
 }
 
 async fn request(token: &str, resource: &str, body: Option<&str>) -> Result<String, String> {
-    request_if_kept(token, resource, body)
-        .await?
-        .ok_or_else(|| t(keys::LAB_GONE))
+    request_if_kept(token, resource, body).await?.ok_or_else(|| t(keys::LAB_GONE))
 }
 
 async fn request_if_kept(

@@ -88,8 +88,7 @@ fn read_format(format: &str, text: &str, limit: usize) -> Result<Record, String>
 }
 
 fn split(link: &str) -> Option<(&str, &str)> {
-    link.trim_start_matches(|c: char| !c.is_alphanumeric())
-        .split_once('=')
+    link.trim_start_matches(|c: char| !c.is_alphanumeric()).split_once('=')
 }
 
 fn pack(record: &str, level: Compression) -> String {
@@ -105,13 +104,10 @@ fn pack(record: &str, level: Compression) -> String {
 /// Inflates at most `limit` bytes. Ignores what follows the zlib stream.
 fn unpack(text: &str, limit: usize) -> Result<String, String> {
     let mut json = Vec::new();
-    match ZlibDecoder::new(decode(text)?.as_slice())
-        .take(limit as u64 + 1)
-        .read_to_end(&mut json)
-    {
-        Ok(size) if size > limit => Err(say(keys::OPEN_RECORD_TOO_LARGE)
-            .count("limit", limit)
-            .text()),
+    match ZlibDecoder::new(decode(text)?.as_slice()).take(limit as u64 + 1).read_to_end(&mut json) {
+        Ok(size) if size > limit => {
+            Err(say(keys::OPEN_RECORD_TOO_LARGE).count("limit", limit).text())
+        }
         Ok(_) => String::from_utf8(json).map_err(|_| damaged()),
         Err(_) => Err(damaged()),
     }
@@ -123,10 +119,7 @@ fn percent_decode(fragment: &str) -> String {
         let mut parts = text.split('%');
         let mut decoded = parts.next().unwrap_or_default().to_owned();
         for part in parts {
-            match part
-                .get(..2)
-                .and_then(|hex| u8::from_str_radix(hex, 16).ok())
-            {
+            match part.get(..2).and_then(|hex| u8::from_str_radix(hex, 16).ok()) {
                 Some(code) => {
                     decoded.extend(Some(char::from(code)).filter(char::is_ascii));
                     decoded.push_str(&part[2..]);
@@ -155,9 +148,8 @@ fn is_base64url(byte: &u8) -> bool {
 /// The fuzzed property: a link or record that opens yields a link that reproduces itself.
 #[cfg(any(test, fuzzing))]
 pub fn check_round_trip(text: &str) {
-    let record = read(text)
-        .or_else(|_| Record::parse(text))
-        .or_else(|_| Record::parse_format_1(text));
+    let record =
+        read(text).or_else(|_| Record::parse(text)).or_else(|_| Record::parse_format_1(text));
     if let Ok(first) = restore(record)
         && let Some(link) = write(&first.open.document, &first.open.route)
     {
@@ -230,9 +222,8 @@ mod tests {
         let changed = link.replacen("eN", "eO", 1);
         let shortened = format!("{}{}", &link[..100], &link[101..]);
         let cut = [&link[..link.len() / 2], &link[..link.len() - 4]];
-        for text in cut
-            .into_iter()
-            .chain([&changed, &shortened, "1=", "1=AAAA", "s=", "s=!!", "s=e30"])
+        for text in
+            cut.into_iter().chain([&changed, &shortened, "1=", "1=AAAA", "s=", "s=!!", "s=e30"])
         {
             assert!(restore(read(text)).is_err(), "{text}");
         }
@@ -240,9 +231,7 @@ mod tests {
 
     #[test]
     fn decompression_stops_at_the_limit() {
-        let error = read(&pack(&" ".repeat(2 * RECORD_MAX), Compression::fast()))
-            .err()
-            .unwrap();
+        let error = read(&pack(&" ".repeat(2 * RECORD_MAX), Compression::fast())).err().unwrap();
         assert!(error.contains("1,100,000 bytes"), "{error}");
     }
 
@@ -264,10 +253,7 @@ mod tests {
             let link = std::fs::read_to_string(format!("{CORPUS}/format-{format}")).unwrap();
             let document = restore(read(&link)).unwrap().open.document;
             assert_eq!(document.title(), "Kept");
-            assert_eq!(
-                document.primary().scene().broker("kaas-1").unwrap().health,
-                Health::Dead
-            );
+            assert_eq!(document.primary().scene().broker("kaas-1").unwrap().health, Health::Dead);
         }
     }
 

@@ -41,10 +41,7 @@ impl Logs {
     pub fn example() -> Self {
         let mut inputs = Inputs::default();
         inputs.add("example.log", include_bytes!("../../examples/consumer.log"));
-        Self {
-            is_example: true,
-            ..Self::of(inputs)
-        }
+        Self { is_example: true, ..Self::of(inputs) }
     }
 
     /// Whether further input is added to these logs instead of replacing them.
@@ -54,9 +51,7 @@ impl Logs {
 
     /// The logs that the Diagnose view shows under these options.
     pub fn selected(options: &Options) -> Option<Same<Self>> {
-        LATEST
-            .with_borrow(Clone::clone)
-            .filter(|_| options.has(OPTION))
+        LATEST.with_borrow(Clone::clone).filter(|_| options.has(OPTION))
     }
 
     /// The logs that are on screen, if they accept more input.
@@ -95,16 +90,9 @@ impl Logs {
     pub fn show(self) -> Loaded {
         let known = Self::shown().map_or(0, |logs| logs.investigation.files.len());
         // If no file was recognized, the answer says so.
-        let added = self
-            .investigation
-            .files
-            .iter()
-            .skip(known)
-            .filter(|_| self.has_known_file());
+        let added = self.investigation.files.iter().skip(known).filter(|_| self.has_known_file());
         let notice = not_read(&Vec::from_iter(
-            added
-                .filter(|file| file.kind == FileKind::Unknown)
-                .map(|file| file.name.clone()),
+            added.filter(|file| file.kind == FileKind::Unknown).map(|file| file.name.clone()),
         ));
         LATEST.set(Some(Same::new(self)));
         let current = autosave::current().unwrap_or_else(Loaded::example);
@@ -114,11 +102,7 @@ impl Logs {
         let options = Options::default().with(OPTION, REPORTS.get());
         let show = Navigation::Options(View::Diagnose, options);
         let route = current.route.after(show);
-        Loaded {
-            route: route.after(Navigation::Show(View::Diagnose)),
-            source: None,
-            ..current
-        }
-        .with_notice(notice)
+        Loaded { route: route.after(Navigation::Show(View::Diagnose)), source: None, ..current }
+            .with_notice(notice)
     }
 }

@@ -54,10 +54,7 @@ pub struct Say {
 
 /// Starts a message with arguments.
 pub fn say(key: Key) -> Say {
-    Say {
-        key,
-        args: Vec::new(),
-    }
+    Say { key, args: Vec::new() }
 }
 
 /// Formats a message without arguments.
@@ -69,8 +66,7 @@ impl Say {
     /// Adds a number, which gets thousands separators and selects plural forms.
     #[must_use]
     pub fn count(mut self, name: &'static str, count: impl TryInto<u64>) -> Self {
-        self.args
-            .push((name, Arg::Count(count.try_into().unwrap_or(u64::MAX))));
+        self.args.push((name, Arg::Count(count.try_into().unwrap_or(u64::MAX))));
         self
     }
 
@@ -95,9 +91,7 @@ impl Say {
 
     /// Like [`Self::text`], in `locale`.
     pub fn text_in(&self, locale: Locale) -> String {
-        MESSAGES
-            .format(self.key.id, locale, &self.args)
-            .unwrap_or_default()
+        MESSAGES.format(self.key.id, locale, &self.args).unwrap_or_default()
     }
 
     /// Formats the message with its text arguments in bold and bidi-isolated.

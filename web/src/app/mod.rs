@@ -40,10 +40,7 @@ pub struct Open {
 impl Open {
     /// Shows the document in the Cluster view.
     pub fn new(document: Document) -> Self {
-        Self {
-            document,
-            route: Route::default(),
-        }
+        Self { document, route: Route::default() }
     }
 }
 

@@ -27,37 +27,19 @@ thread_local! {
 
 /// Shows a confirmation or a hint.
 pub fn info(text: String) {
-    NOTICE.with(|notice| {
-        notice.set(Some(Notice {
-            is_error: false,
-            is_brief: false,
-            text,
-        }))
-    });
+    NOTICE.with(|notice| notice.set(Some(Notice { is_error: false, is_brief: false, text })));
 }
 
 /// Confirms for a few seconds an action that the user may repeat.
 pub fn confirm(text: String) {
-    NOTICE.with(|notice| {
-        notice.set(Some(Notice {
-            is_error: false,
-            is_brief: true,
-            text,
-        }))
-    });
+    NOTICE.with(|notice| notice.set(Some(Notice { is_error: false, is_brief: true, text })));
     let expire = || NOTICE.with(|notice| notice.set(notice.get().filter(|shown| !shown.is_brief)));
     EXPIRY.set(Some(Timeout::new(BRIEF_MS, expire)));
 }
 
 /// Shows an error, which screen readers announce at once.
 pub fn error(text: String) {
-    NOTICE.with(|notice| {
-        notice.set(Some(Notice {
-            is_error: true,
-            is_brief: false,
-            text,
-        }))
-    });
+    NOTICE.with(|notice| notice.set(Some(Notice { is_error: true, is_brief: false, text })));
 }
 
 /// Removes the notice.
@@ -88,9 +70,5 @@ pub fn NoticeBar() -> Html {
 
 /// Names the files that were left out.
 pub fn not_read(files: &[String]) -> Option<String> {
-    (!files.is_empty()).then(|| {
-        say(keys::OPEN_NOT_READ)
-            .name("files", &files.join(", "))
-            .text()
-    })
+    (!files.is_empty()).then(|| say(keys::OPEN_NOT_READ).name("files", &files.join(", ")).text())
 }

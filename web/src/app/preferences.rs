@@ -18,11 +18,7 @@ impl Theme {
     pub const DARK_QUERY: &str = "(prefers-color-scheme: dark)";
 
     pub fn of_system() -> Self {
-        if browser::prefers(Self::DARK_QUERY) {
-            Self::Dark
-        } else {
-            Self::Light
-        }
+        if browser::prefers(Self::DARK_QUERY) { Self::Dark } else { Self::Light }
     }
 
     fn name(self) -> &'static str {

@@ -81,11 +81,7 @@ impl Task {
 
     /// Yields if the task has used up its time slice.
     pub async fn pause(&self) -> TaskResult<()> {
-        if self
-            .yielded_at
-            .get()
-            .is_some_and(|then| Date::now() - then > SLICE_MS)
-        {
+        if self.yielded_at.get().is_some_and(|then| Date::now() - then > SLICE_MS) {
             browser::yield_now().await;
             self.yielded_at.set(Some(Date::now()));
         }
@@ -102,11 +98,7 @@ impl Task {
 
     /// Fails if the task was cancelled.
     pub fn check(&self) -> TaskResult<()> {
-        if self.is_cancelled.get() {
-            Err(TaskError::Cancelled)
-        } else {
-            Ok(())
-        }
+        if self.is_cancelled.get() { Err(TaskError::Cancelled) } else { Ok(()) }
     }
 
     /// Ends the task at its next pause.

@@ -105,11 +105,7 @@ pub fn write(
 
 /// The `look` object of a route.
 pub fn look(route: &Route) -> Fields {
-    route
-        .parameters()
-        .into_iter()
-        .map(|(name, value)| (name, raw(&value)))
-        .collect()
+    route.parameters().into_iter().map(|(name, value)| (name, raw(&value))).collect()
 }
 
 impl Record {
@@ -152,12 +148,7 @@ impl Record {
     /// Analyses the volume, if there is one, and rebuilds the document.
     pub async fn restore(self, task: &Task) -> TaskResult<Restored> {
         let document = match self.volume {
-            Some(VolumeRecord {
-                name,
-                files,
-                version,
-                ..
-            }) => {
+            Some(VolumeRecord { name, files, version, .. }) => {
                 let volume =
                     OpenedVolume::read_as(name.into_owned(), files.into_owned(), version, task)
                         .await?;
@@ -166,12 +157,7 @@ impl Record {
             None => Document::of_record(&self.document, self.files)?,
         };
         let before = match self.before {
-            Some(VolumeRecord {
-                name,
-                files,
-                version,
-                ..
-            }) if document.volume().is_some() => {
+            Some(VolumeRecord { name, files, version, .. }) if document.volume().is_some() => {
                 let volume = OpenedVolume::read_as(name.into(), files.into(), version, task);
                 Some(OpenedCopy::Volume(volume.await?))
             }
@@ -195,20 +181,15 @@ impl Restored {
             let time = take(&mut look, "at")?.unwrap_or_default();
             let shown = Document::of_second_scenario(scenario.get(), time)?;
             // The selection belongs to the cluster that was not shown.
-            let selection = ["group", "broker"]
-                .into_iter()
-                .filter_map(|name| look.remove_entry(name));
+            let selection =
+                ["group", "broker"].into_iter().filter_map(|name| look.remove_entry(name));
             second = Some(Open {
                 document: std::mem::replace(&mut document, shown),
                 route: route_of(selection.collect(), &mut unknown),
             });
         }
         let route = route_of(look, &mut unknown);
-        Ok(Self {
-            open: Open { document, route },
-            second,
-            unknown,
-        })
+        Ok(Self { open: Open { document, route }, second, unknown })
     }
 }
 
@@ -216,10 +197,7 @@ fn route_of(look: Fields, unknown: &mut Vec<String>) -> Route {
     let mut route = Route::default();
     for (name, value) in look {
         let value = parse::<String>(value.get()).ok();
-        if value
-            .and_then(|value| route.set_parameter(&name, &value))
-            .is_none()
-        {
+        if value.and_then(|value| route.set_parameter(&name, &value)).is_none() {
             unknown.push(name);
         }
     }
@@ -236,9 +214,7 @@ pub fn parse<T: DeserializeOwned>(json: &str) -> Result<T, String> {
 }
 
 fn take<T: DeserializeOwned>(fields: &mut Fields, name: &str) -> Result<Option<T>, String> {
-    fields
-        .remove(name)
-        .map_or(Ok(None), |value| parse(value.get()))
+    fields.remove(name).map_or(Ok(None), |value| parse(value.get()))
 }
 
 fn raw(value: &impl Serialize) -> Box<RawValue> {

@@ -31,13 +31,8 @@ pub enum View {
 
 impl View {
     /// The views in the order of the header.
-    pub const ALL: [Self; 5] = [
-        Self::Cluster,
-        Self::Diagnose,
-        Self::Plan,
-        Self::Learn,
-        Self::Verify,
-    ];
+    pub const ALL: [Self; 5] =
+        [Self::Cluster, Self::Diagnose, Self::Plan, Self::Learn, Self::Verify];
 
     /// The name in URLs.
     pub fn name(self) -> &'static str {
@@ -149,10 +144,7 @@ pub enum Navigation {
 impl Route {
     /// A view with no selection and default options.
     pub fn of(view: View) -> Self {
-        Self {
-            view,
-            ..Self::default()
-        }
+        Self { view, ..Self::default() }
     }
 
     pub fn options(&self, view: View) -> Options {
@@ -202,10 +194,8 @@ impl Route {
 
     /// The built-in walkthrough that is presented.
     pub fn built_in(&self) -> Option<BuiltIn> {
-        let name = self
-            .lesson
-            .as_deref()
-            .filter(|_| self.view == View::Learn || self.step.is_some());
+        let name =
+            self.lesson.as_deref().filter(|_| self.view == View::Learn || self.step.is_some());
         BuiltIn::named(name?)
     }
 
@@ -245,17 +235,11 @@ impl Route {
         let step = step.as_deref().map(|step| ("step", step));
         let edit = self.edits_step.then_some(("edit", "1"));
         let common = [view, selection, lesson, step, edit].into_iter().flatten();
-        let options = View::ALL
-            .iter()
-            .zip(&self.options)
-            .flat_map(|(view, options)| {
-                let options = options.0.iter();
-                options.map(|(name, value)| (format!("{}.{name}", view.name()), value.clone()))
-            });
-        common
-            .map(|(name, value)| (name.to_owned(), value.to_owned()))
-            .chain(options)
-            .collect()
+        let options = View::ALL.iter().zip(&self.options).flat_map(|(view, options)| {
+            let options = options.0.iter();
+            options.map(|(name, value)| (format!("{}.{name}", view.name()), value.clone()))
+        });
+        common.map(|(name, value)| (name.to_owned(), value.to_owned())).chain(options).collect()
     }
 
     /// Applies one of [`Self::parameters`]. Returns `None` for an unknown parameter or view.

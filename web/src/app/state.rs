@@ -37,20 +37,8 @@ enum Effect {
 
 impl State {
     pub fn new(loaded: Loaded, preferences: Preferences) -> Self {
-        let Loaded {
-            document,
-            key,
-            source,
-            route,
-            ..
-        } = loaded;
-        Self {
-            document,
-            key,
-            source,
-            route,
-            preferences,
-        }
+        let Loaded { document, key, source, route, .. } = loaded;
+        Self { document, key, source, route, preferences }
     }
 
     /// The reducer. It returns its effects and performs none.
@@ -72,10 +60,7 @@ impl State {
         if !is_slice && !self.document.is_live() {
             self.source = None;
         }
-        if matches!(
-            action,
-            DocumentAction::Edit(_) | DocumentAction::Undo | DocumentAction::Redo
-        ) {
+        if matches!(action, DocumentAction::Edit(_) | DocumentAction::Undo | DocumentAction::Redo) {
             effects.push(Effect::ClearNotice);
         }
         if let (Some(_), DocumentAction::Edit(edit)) = (self.document.lab(), &action) {
@@ -102,8 +87,7 @@ impl State {
         }
         if route != self.route {
             // A link holds its own route.
-            self.source
-                .take_if(|source| matches!(source, Source::Link(_)));
+            self.source.take_if(|source| matches!(source, Source::Link(_)));
         }
         self.route = route;
     }

@@ -29,17 +29,13 @@ pub struct OpenedTables {
 impl OpenedTables {
     /// Reads files that must all be tables.
     pub fn read(files: &[File]) -> Result<Same<Self>, String> {
-        Tables::read_copy(files)
-            .map(Self::new)
-            .map_err(|error| tell(&error.message()))
+        Tables::read_copy(files).map(Self::new).map_err(|error| tell(&error.message()))
     }
 
     /// Reads the tables among the files, if there are any.
     pub fn find(files: &[File]) -> Result<Option<Same<Self>>, String> {
         let tables = Tables::find_copy(files).transpose();
-        Ok(tables
-            .map_err(|error| tell(&error.message()))?
-            .map(Self::new))
+        Ok(tables.map_err(|error| tell(&error.message()))?.map(Self::new))
     }
 
     /// Opens these tables together with pasted ones.

@@ -78,10 +78,7 @@ impl OpenedVolume {
             Some(version) => volume.in_version(&extras, version),
             None => (volume, extras),
         };
-        let options = Options {
-            now: extras.time,
-            ..Options::default()
-        };
+        let options = Options { now: extras.time, ..Options::default() };
         let diagnosis = Diagnosis::of(&volume, &extras, options, task).await?;
         Ok(Same::new(Self {
             name,
@@ -105,17 +102,12 @@ impl OpenedVolume {
     }
 
     pub fn label(&self) -> String {
-        self.path()
-            .map_or_else(|| t(keys::OPEN_VOLUME_NAME), str::to_owned)
+        self.path().map_or_else(|| t(keys::OPEN_VOLUME_NAME), str::to_owned)
     }
 
     /// What commands about this volume are written for.
     pub fn target(&self) -> Target {
-        Target::new(
-            &[&self.extras],
-            Vec::from_iter(self.path().map(str::to_owned)),
-            Vec::new(),
-        )
+        Target::new(&[&self.extras], Vec::from_iter(self.path().map(str::to_owned)), Vec::new())
     }
 
     /// The text of a file by its path below `__cluster`.
@@ -134,9 +126,7 @@ pub async fn decode(files: &[File], task: &Task) -> TaskResult<(Volume, Extras)>
         task.pause().await?;
         reader.take(file.view());
     }
-    reader
-        .require_known_format()
-        .map_err(|error| tell(&error))?;
+    reader.require_known_format().map_err(|error| tell(&error))?;
     task.pause().await?;
     while reader.step() {
         task.pause().await?;

@@ -33,13 +33,9 @@ pub fn fragment() -> String {
 /// The fragment, decoded like a query.
 pub fn fragment_parameters() -> Vec<(String, String)> {
     let parameters = UrlSearchParams::new_with_str(&fragment());
-    let pairs = parameters
-        .map(|parameters| Array::from(&parameters))
-        .unwrap_or_default();
+    let pairs = parameters.map(|parameters| Array::from(&parameters)).unwrap_or_default();
     let pairs = pairs.iter().map(|pair| Array::from(&pair));
-    pairs
-        .filter_map(|pair| pair.get(0).as_string().zip(pair.get(1).as_string()))
-        .collect()
+    pairs.filter_map(|pair| pair.get(0).as_string().zip(pair.get(1).as_string())).collect()
 }
 
 /// The inverse of [`fragment_parameters`].

@@ -69,10 +69,9 @@ pub fn download(name: &str, mime: &str, text: &str) {
 
 /// Saves a blob as a file.
 pub fn download_blob(name: &str, blob: &Blob) {
-    let (Ok(url), Ok(link)) = (
-        Url::create_object_url_with_blob(blob),
-        document().create_element("a"),
-    ) else {
+    let (Ok(url), Ok(link)) =
+        (Url::create_object_url_with_blob(blob), document().create_element("a"))
+    else {
         return;
     };
     let link: HtmlAnchorElement = link.unchecked_into();
@@ -124,7 +123,5 @@ pub fn blob(parts: &Array) -> Result<Blob, String> {
 /// The message of a JavaScript error.
 pub fn describe(error: JsValue) -> String {
     let message = super::dom::property(&error, "message").as_string();
-    message
-        .filter(|message| !message.is_empty())
-        .unwrap_or_else(|| t(keys::COMMON_BROWSER_ERROR))
+    message.filter(|message| !message.is_empty()).unwrap_or_else(|| t(keys::COMMON_BROWSER_ERROR))
 }

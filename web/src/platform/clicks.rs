@@ -21,10 +21,7 @@ pub fn ignore_repeats() {
 }
 
 fn listen(kind: &'static str) -> EventListener {
-    let options = EventListenerOptions {
-        phase: EventListenerPhase::Capture,
-        passive: false,
-    };
+    let options = EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
     EventListener::new_with_options(&document(), kind, options, filter)
 }
 

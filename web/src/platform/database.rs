@@ -7,9 +7,7 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, IdbDatabase, IdbObjectStore, IdbRequest, IdbTransactionMode};
 
 pub async fn put(key: &str, text: &Blob) -> Result<(), JsValue> {
-    transact(|store| store.put_with_key(text, &key.into()))
-        .await
-        .map(drop)
+    transact(|store| store.put_with_key(text, &key.into())).await.map(drop)
 }
 
 /// Fails if the key is missing.
@@ -19,9 +17,7 @@ pub async fn get(key: &str) -> Result<String, JsValue> {
 }
 
 pub async fn contains(key: &str) -> bool {
-    transact(|store| store.count_with_key(&key.into()))
-        .await
-        .is_ok_and(|count| count.is_truthy())
+    transact(|store| store.count_with_key(&key.into())).await.is_ok_and(|count| count.is_truthy())
 }
 
 pub async fn delete(key: &str) -> Result<(), JsValue> {
@@ -47,16 +43,11 @@ async fn transact(
 }
 
 async fn open() -> Result<IdbDatabase, JsValue> {
-    let request = gloo::utils::window()
-        .indexed_db()?
-        .ok_or(JsValue::NULL)?
-        .open(DATABASE)?;
+    let request = gloo::utils::window().indexed_db()?.ok_or(JsValue::NULL)?.open(DATABASE)?;
     let upgrading = request.clone();
     let create = Closure::<dyn Fn()>::new(move || {
         if let Ok(database) = upgrading.result() {
-            let _ = database
-                .unchecked_into::<IdbDatabase>()
-                .create_object_store(STORE);
+            let _ = database.unchecked_into::<IdbDatabase>().create_object_store(STORE);
         }
     });
     request.set_onupgradeneeded(Some(create.as_ref().unchecked_ref()));

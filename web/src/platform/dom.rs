@@ -16,9 +16,7 @@ pub fn elements(parent: &Element, selector: &str) -> Vec<Element> {
     let Ok(list) = parent.query_selector_all(selector) else {
         return Vec::new();
     };
-    (0..list.length())
-        .filter_map(|index| list.get(index)?.dyn_into().ok())
-        .collect()
+    (0..list.length()).filter_map(|index| list.get(index)?.dyn_into().ok()).collect()
 }
 
 /// Whether the element or one of its ancestors matches.
@@ -47,10 +45,7 @@ pub fn focus_element(element: &Element) {
 pub fn restore_focus(opener: Option<Element>) {
     // Yew removes the closing element after this call. A microtask runs after that and before the next key.
     wasm_bindgen_futures::spawn_local(async move {
-        opener
-            .iter()
-            .filter(|_| has_lost_focus())
-            .for_each(focus_element);
+        opener.iter().filter(|_| has_lost_focus()).for_each(focus_element);
         if has_lost_focus() {
             focus("main");
         }
@@ -81,9 +76,7 @@ pub fn is_text_field(element: &Element) -> bool {
 
 /// The value of the input, textarea or select that fired the event.
 pub fn value(event: &Event) -> String {
-    let value = event
-        .target()
-        .and_then(|target| property(&target, "value").as_string());
+    let value = event.target().and_then(|target| property(&target, "value").as_string());
     value.unwrap_or_default()
 }
 

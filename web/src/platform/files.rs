@@ -23,15 +23,9 @@ pub enum Item {
 
 /// Takes the files of an input and resets it, so that picking the same path fires `change` again.
 pub fn picked(input: &HtmlInputElement) -> Vec<Item> {
-    let files = input
-        .files()
-        .map(|list| Array::from(&list))
-        .unwrap_or_default();
+    let files = input.files().map(|list| Array::from(&list)).unwrap_or_default();
     input.set_value("");
-    files
-        .iter()
-        .map(|file| Item::File(file.unchecked_into()))
-        .collect()
+    files.iter().map(|file| Item::File(file.unchecked_into())).collect()
 }
 
 /// The dropped or pasted items. Call it in the event handler: afterwards the list is empty.
@@ -39,17 +33,10 @@ pub fn transferred(data: &DataTransfer) -> Vec<Item> {
     let list = data.items();
     let items = (0..list.length()).filter_map(|index| {
         let item = list.get(index)?;
-        match item
-            .webkit_get_as_entry()
-            .ok()
-            .flatten()
-            .filter(FileSystemEntry::is_directory)
-        {
+        match item.webkit_get_as_entry().ok().flatten().filter(FileSystemEntry::is_directory) {
             Some(entry) => Some(Item::Entry(
                 entry,
-                call(&item, "getAsFileSystemHandle")
-                    .and_then(JsCast::dyn_into)
-                    .ok(),
+                call(&item, "getAsFileSystemHandle").and_then(JsCast::dyn_into).ok(),
             )),
             None => item.get_as_file().ok()?.map(Item::File),
         }
@@ -63,8 +50,7 @@ impl Item {
         match self {
             Self::File(file) => {
                 let path = property(file, "webkitRelativePath").as_string();
-                path.filter(|path| !path.is_empty())
-                    .unwrap_or_else(|| file.name())
+                path.filter(|path| !path.is_empty()).unwrap_or_else(|| file.name())
             }
             Self::Entry(entry, _) => entry.full_path().trim_start_matches('/').to_owned(),
             Self::Handle(_, path) => path.clone(),
@@ -196,11 +182,7 @@ async fn list_entry(folder: &FileSystemDirectoryEntry) -> Result<Vec<Item>, JsVa
         if batch.length() == 0 {
             return Ok(items);
         }
-        items.extend(
-            batch
-                .iter()
-                .map(|entry| Item::Entry(entry.unchecked_into(), None)),
-        );
+        items.extend(batch.iter().map(|entry| Item::Entry(entry.unchecked_into(), None)));
     }
 }
 
@@ -212,16 +194,12 @@ async fn list_handle(folder: &JsValue, path: &str) -> Result<Vec<Item>, JsValue>
         if next.done() {
             return Ok(items);
         }
-        let name = property(&next.value(), "name")
-            .as_string()
-            .unwrap_or_default();
+        let name = property(&next.value(), "name").as_string().unwrap_or_default();
         items.push(Item::Handle(next.value(), format!("{path}/{name}")));
     }
 }
 
 /// Calls a method that not every browser has.
 fn call(object: &JsValue, method: &str) -> Result<JsValue, JsValue> {
-    property(object, method)
-        .dyn_into::<Function>()?
-        .call0(object)
+    property(object, method).dyn_into::<Function>()?.call0(object)
 }

@@ -16,15 +16,12 @@ pub async fn png(svg: &str) -> Result<Blob, JsValue> {
     JsFuture::from(image.decode()).await?;
     let [width, height] = [image.natural_width(), image.natural_height()].map(f64::from);
     let scale = (SIDE_MAX / width.max(height)).min(2.0);
-    let canvas: HtmlCanvasElement = gloo::utils::document()
-        .create_element("canvas")?
-        .unchecked_into();
+    let canvas: HtmlCanvasElement =
+        gloo::utils::document().create_element("canvas")?.unchecked_into();
     canvas.set_width((width * scale) as u32);
     canvas.set_height((height * scale) as u32);
-    let context: CanvasRenderingContext2d = canvas
-        .get_context("2d")?
-        .ok_or(JsValue::NULL)?
-        .unchecked_into();
+    let context: CanvasRenderingContext2d =
+        canvas.get_context("2d")?.ok_or(JsValue::NULL)?.unchecked_into();
     context.draw_image_with_html_image_element_and_dw_and_dh(
         &image,
         0.0,

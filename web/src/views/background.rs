@@ -45,10 +45,7 @@ where
             task.cancel();
         }
     });
-    (
-        latest.as_ref().map(|(_, outcome)| outcome.clone()),
-        is_pending,
-    )
+    (latest.as_ref().map(|(_, outcome)| outcome.clone()), is_pending)
 }
 
 fn describe(error: TaskError) -> String {
@@ -67,10 +64,7 @@ pub struct StepCounter<'a> {
 impl<'a> StepCounter<'a> {
     pub fn new(task: &'a Task) -> Self {
         task.begin(keys::PLAN_SIMULATING);
-        Self {
-            task,
-            steps: Cell::new(0),
-        }
+        Self { task, steps: Cell::new(0) }
     }
 }
 

@@ -48,10 +48,7 @@ impl ReplayButtons {
                         .text_in(locale)
                 })
                 .apply(DocumentAction::SetWalkthrough(steps))?;
-            let route = self
-                .route
-                .after(Navigation::Present(None))
-                .after(Navigation::Step(step));
+            let route = self.route.after(Navigation::Present(None)).after(Navigation::Step(step));
             self.on_open.emit(Open { document, route });
             Ok(())
         });
@@ -71,11 +68,7 @@ fn steps(document: &Document, group: &str, cause: Cause) -> Vec<Step> {
     let mut steps = vec![
         Step {
             text: worded(keys::REPLAY_SIMULATED),
-            ..step(
-                FigureKind::Group,
-                Some(FAULT_AT - 1),
-                worded(keys::REPLAY_BEFORE),
-            )
+            ..step(FigureKind::Group, Some(FAULT_AT - 1), worded(keys::REPLAY_BEFORE))
         },
         step(FigureKind::Group, worst, plain(&cause.title())),
         step(FigureKind::Chart, None, worded(keys::PRESENT_COST)),

@@ -62,11 +62,7 @@ pub struct Additions<'a> {
 pub fn answer(
     answer: &Answer,
     heading: &'static str,
-    Additions {
-        figure,
-        link,
-        controls,
-    }: Additions<'_>,
+    Additions { figure, link, controls }: Additions<'_>,
 ) -> Html {
     let reason = answer.unlisted_reason().map(|reason| text(answer, reason));
     let codes = answer.unlisted_codes();
@@ -79,11 +75,8 @@ pub fn answer(
             controls.unwrap_or(&|_| None),
         )
     });
-    let first_other = answer
-        .steps
-        .iter()
-        .filter(|step| !step.is_detail)
-        .position(|step| step.is_deferred);
+    let first_other =
+        answer.steps.iter().filter(|step| !step.is_detail).position(|step| step.is_deferred);
     let is_long = answer.harms.len() > FEW_HARMS;
     let figure = html! { <div class="stack answer-figure" aria-live="off">{ figure }</div> };
     html! {
@@ -132,34 +125,21 @@ struct RepairsProps {
 
 /// The steps for the most urgent problem. A button adds the others, whose numbers continue, and moves the focus to the first of them.
 #[component]
-fn Repairs(
-    RepairsProps {
-        urgent,
-        all,
-        first_other,
-    }: &RepairsProps,
-) -> Html {
+fn Repairs(RepairsProps { urgent, all, first_other }: &RepairsProps) -> Html {
     let (is_open, onclick) = use_fold(false, Callback::noop());
     let list = use_node_ref();
-    use_effect_with(
-        (is_open, list.clone(), *first_other),
-        |(is_open, list, first_other)| {
-            let steps = list
-                .cast::<Element>()
-                .filter(|_| *is_open)
-                .and_then(|list| list.query_selector_all(".answer-steps > li").ok());
-            let first = steps.and_then(|steps| {
-                steps
-                    .item(u32_of(*first_other))?
-                    .dyn_into::<HtmlElement>()
-                    .ok()
-            });
-            if let Some(first) = first {
-                first.set_tab_index(-1);
-                _ = first.focus();
-            }
-        },
-    );
+    use_effect_with((is_open, list.clone(), *first_other), |(is_open, list, first_other)| {
+        let steps = list
+            .cast::<Element>()
+            .filter(|_| *is_open)
+            .and_then(|list| list.query_selector_all(".answer-steps > li").ok());
+        let first = steps
+            .and_then(|steps| steps.item(u32_of(*first_other))?.dyn_into::<HtmlElement>().ok());
+        if let Some(first) = first {
+            first.set_tab_index(-1);
+            _ = first.focus();
+        }
+    });
     html! {
         <div ref={list} class="answer-repairs">
             { if is_open { all.clone() } else { urgent.clone() } }

@@ -45,11 +45,7 @@ pub struct FieldValuesProps {
 #[component]
 pub fn FieldValues(props: &FieldValuesProps) -> Html {
     let state = use_state(|| (props.input.clone(), Rc::<Entered>::default()));
-    let entered = if props.input.continues(&state.0) {
-        state.1.clone()
-    } else {
-        Rc::default()
-    };
+    let entered = if props.input.continues(&state.0) { state.1.clone() } else { Rc::default() };
     let on_input = use_callback(
         (props.input.clone(), entered.clone(), state.setter()),
         |(variable, value), (input, entered, state)| {
@@ -90,32 +86,17 @@ struct FieldProps {
 }
 
 #[component]
-fn Field(
-    FieldProps {
-        variable,
-        from_copy,
-    }: &FieldProps,
-) -> Html {
-    let (values, hint_id, variable) = (
-        use_context::<Values>().unwrap_or_default(),
-        ui::use_id(),
-        *variable,
-    );
-    let value = values
-        .entered
-        .get(&variable)
-        .or(from_copy.as_ref())
-        .cloned()
-        .unwrap_or_default();
+fn Field(FieldProps { variable, from_copy }: &FieldProps) -> Html {
+    let (values, hint_id, variable) =
+        (use_context::<Values>().unwrap_or_default(), ui::use_id(), *variable);
+    let value = values.entered.get(&variable).or(from_copy.as_ref()).cloned().unwrap_or_default();
     let is_withheld = from_copy.as_ref().is_some_and(String::is_empty);
     let hint = if from_copy.as_ref() == Some(&value) && !is_withheld {
         t(keys::COMMON_FROM_COPY)
     } else {
         tell(&variable.hint(is_withheld))
     };
-    let oninput = values
-        .on_input
-        .reform(move |event: InputEvent| (variable, dom::value(&event)));
+    let oninput = values.on_input.reform(move |event: InputEvent| (variable, dom::value(&event)));
     html! {
         <div>
             <label>

@@ -22,9 +22,7 @@ thread_local! {
 /// The figures on the page, each with its element.
 pub fn mounted() -> Vec<(web_sys::Element, Same<Figure>)> {
     MOUNTED.with_borrow(|all| {
-        all.iter()
-            .filter_map(|(node, figure)| Some((node.cast()?, figure.clone())))
-            .collect()
+        all.iter().filter_map(|(node, figure)| Some((node.cast()?, figure.clone()))).collect()
     })
 }
 
@@ -58,9 +56,8 @@ pub fn use_drawing<T: PartialEq + 'static>(
 ) -> Html {
     let room = use_node_ref();
     let frame = use_frame(room.clone()).map(|frame| Frame { height: 0, ..frame });
-    let drawn = use_memo((data, frame), |(data, frame)| {
-        frame.map(|frame| Same::new(draw(frame, data)))
-    });
+    let drawn =
+        use_memo((data, frame), |(data, frame)| frame.map(|frame| Same::new(draw(frame, data))));
     let drawn = Option::as_ref(&drawn);
     let label = drawn.map(|figure| figure.description.clone());
     html! { <div ref={room} role="group" aria-label={label}>{ drawn.map(|figure| drawing(figure, render)) }</div> }
@@ -75,11 +72,8 @@ pub fn drawing(figure: &Same<Figure>, render: PartRenderer<'_>) -> Html {
 pub fn content(figure: &Figure, render: PartRenderer<'_>) -> Html {
     let mut unnamed = 0;
     let parts = figure.parts.iter().map(|part| {
-        let area = Area {
-            x: part.area.x - figure.area.x,
-            y: part.area.y - figure.area.y,
-            ..part.area
-        };
+        let area =
+            Area { x: part.area.x - figure.area.x, y: part.area.y - figure.area.y, ..part.area };
         render(part, area).unwrap_or_else(|| {
             let (role, label) = match &part.subject {
                 Subject::Legend => (Some("list"), t(keys::CLUSTER_LEGEND)),
@@ -123,18 +117,10 @@ pub fn Patterns() -> Html {
 }
 
 /// Puts an element at a place in its parent. The content security policy forbids `style` attributes.
-pub fn place(
-    element: &HtmlElement,
-    Area {
-        x,
-        y,
-        width,
-        height,
-    }: Area,
-) {
-    element.style().set_css_text(&format!(
-        "left:{x}px;top:{y}px;width:{width}px;height:{height}px"
-    ));
+pub fn place(element: &HtmlElement, Area { x, y, width, height }: Area) {
+    element
+        .style()
+        .set_css_text(&format!("left:{x}px;top:{y}px;width:{width}px;height:{height}px"));
 }
 
 /// Keeps an element at a place in its parent.
@@ -173,15 +159,7 @@ pub fn Placed(props: &PlacedProps) -> Html {
     }
 }
 
-fn shapes(
-    shapes: &[Shape],
-    Area {
-        x,
-        y,
-        width,
-        height,
-    }: Area,
-) -> Html {
+fn shapes(shapes: &[Shape], Area { x, y, width, height }: Area) -> Html {
     html! {
         if !shapes.is_empty() {
             <svg width={width.to_string()} height={height.to_string()} viewBox={format!("{x} {y} {width} {height}")} role="none">

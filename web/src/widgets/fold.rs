@@ -40,9 +40,7 @@ pub fn disclosure(title: Html, content: Html) -> Html {
 #[hook]
 pub fn use_fold(open: bool, on_toggle: Callback<bool>) -> (bool, Callback<MouseEvent>) {
     let is_open = use_state_eq(|| open);
-    use_effect_with((open, is_open.setter()), |(open, is_open)| {
-        is_open.set(*open)
-    });
+    use_effect_with((open, is_open.setter()), |(open, is_open)| is_open.set(*open));
     let (setter, next) = (is_open.setter(), !*is_open);
     let onclick = on_toggle.reform(move |_| {
         setter.set(next);

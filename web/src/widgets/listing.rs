@@ -37,10 +37,8 @@ impl Listing {
             count: moves.len(),
             row: Callback::from(move |index: usize| {
                 let moved = &moves[index];
-                let [from, to] = [&moved.from, &moved.to].map(|id| {
-                    id.as_deref()
-                        .map_or_else(|| t(keys::PLAN_NONE), str::to_owned)
-                });
+                let [from, to] = [&moved.from, &moved.to]
+                    .map(|id| id.as_deref().map_or_else(|| t(keys::PLAN_NONE), str::to_owned));
                 vec![moved.group_id.to_string(), from, to, tell(&moved.reason)]
             }),
         }
@@ -66,19 +64,13 @@ impl Listing {
     }
 
     pub fn blocks(&self) -> Vec<Block> {
-        let table = Block::table(
-            self.columns.iter().copied().map(t),
-            self.rows().take(ROWS_MAX),
-        );
+        let table = Block::table(self.columns.iter().copied().map(t), self.rows().take(ROWS_MAX));
         let more = (self.count > ROWS_MAX).then(|| Block::line(more(self.count), None));
         orrery_model::base::doc::section(self.title.clone(), [table].into_iter().chain(more))
     }
 
     fn download(&self) {
-        let head = self
-            .columns
-            .iter()
-            .map(|key| say(*key).text_in(Locale::English));
+        let head = self.columns.iter().map(|key| say(*key).text_in(Locale::English));
         let head = Vec::from_iter(head);
         let mut table = Table::new(&Vec::from_iter(head.iter().map(String::as_str)));
         for row in self.rows() {

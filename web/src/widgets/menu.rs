@@ -29,13 +29,10 @@ pub struct MenuProps {
 pub fn Menu(props: &MenuProps) -> Html {
     let is_open = use_state_eq(|| false);
     let button = use_node_ref();
-    let close = use_callback(
-        (is_open.setter(), button.clone()),
-        |(), (is_open, button)| {
-            is_open.set(false);
-            dom::focus_node(button);
-        },
-    );
+    let close = use_callback((is_open.setter(), button.clone()), |(), (is_open, button)| {
+        is_open.set(false);
+        dom::focus_node(button);
+    });
     let onclick = {
         let is_open = is_open.clone();
         move |event: MouseEvent| {
@@ -191,9 +188,8 @@ fn Popup(props: &PopupProps) -> Html {
             } else if event.key() == "Escape" {
                 event.prevent_default();
                 close.emit(());
-            } else if let Some(item) = popup
-                .cast()
-                .and_then(|popup| item_for_key(&popup, &event, &mut typed.borrow_mut()))
+            } else if let Some(item) =
+                popup.cast().and_then(|popup| item_for_key(&popup, &event, &mut typed.borrow_mut()))
             {
                 event.prevent_default();
                 dom::focus_element(&item);
@@ -222,10 +218,7 @@ fn show(popup: HtmlElement, button: Element, close: Callback<()>) -> [EventListe
     let menu = popup.parent_element();
     let outside = EventListener::new(&document(), "pointerdown", move |event| {
         let target = event.target_dyn_into::<Node>();
-        if menu
-            .as_ref()
-            .is_some_and(|menu| !menu.contains(target.as_ref()))
-        {
+        if menu.as_ref().is_some_and(|menu| !menu.contains(target.as_ref())) {
             close.emit(());
         }
     });
@@ -243,22 +236,11 @@ fn place(popup: &HtmlElement, button: &Element) {
     let set = |name, pixels: f64| {
         let _ = popup.style().set_property(name, &format!("{pixels}px"));
     };
-    set(
-        "max-height",
-        if opens_up { above } else { below } - 2.0 * GAP,
-    );
+    set("max-height", if opens_up { above } else { below } - 2.0 * GAP);
     let size = popup.get_bounding_client_rect();
-    let top = if opens_up {
-        above - GAP - size.height()
-    } else {
-        anchor.bottom() + GAP
-    };
+    let top = if opens_up { above - GAP - size.height() } else { anchor.bottom() + GAP };
     let fits = anchor.left() + size.width() + GAP <= window_width;
-    let left = if fits {
-        anchor.left()
-    } else {
-        anchor.right() - size.width()
-    };
+    let left = if fits { anchor.left() } else { anchor.right() - size.width() };
     set("top", top);
     set("left", left.max(GAP));
 }
@@ -291,10 +273,7 @@ impl Typed {
 fn item_for_key(popup: &Element, event: &KeyboardEvent, typed: &mut Typed) -> Option<Element> {
     let items = dom::elements(popup, ITEMS);
     let target = event.target_dyn_into::<Element>();
-    let current = items
-        .iter()
-        .position(|item| Some(item) == target.as_ref())
-        .unwrap_or_default();
+    let current = items.iter().position(|item| Some(item) == target.as_ref()).unwrap_or_default();
     let letter = event.key().to_lowercase();
     if letter.chars().count() != 1 || event.ctrl_key() || event.meta_key() {
         // Shift is pressed within a name. Any other key ends it.
@@ -312,10 +291,7 @@ fn item_for_key(popup: &Element, event: &KeyboardEvent, typed: &mut Typed) -> Op
         let following = items.iter().cycle().skip(current + 1);
         following.take(items.len()).find(is_match)
     } else {
-        items
-            .iter()
-            .filter(is_match)
-            .min_by_key(|item| text(item).len())
+        items.iter().filter(is_match).min_by_key(|item| text(item).len())
     };
     // A space that is part of no label presses the item, as Enter does.
     if found.is_none() && letter == " " {

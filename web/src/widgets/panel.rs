@@ -39,9 +39,7 @@ pub fn Panel(props: &PanelProps) -> Html {
     let onfocusin = {
         let panel = panel.clone();
         move |event: FocusEvent| {
-            let previous = event
-                .related_target()
-                .and_then(|target| target.dyn_into().ok());
+            let previous = event.related_target().and_then(|target| target.dyn_into().ok());
             if previous.is_some() && !contains(&panel, previous.as_ref()) {
                 opener.replace(previous);
             }
@@ -100,7 +98,5 @@ fn contents(props: &PanelProps) -> Html {
 }
 
 fn contains(panel: &NodeRef, element: Option<&Element>) -> bool {
-    panel
-        .get()
-        .is_some_and(|panel| panel.contains(element.map(AsRef::as_ref)))
+    panel.get().is_some_and(|panel| panel.contains(element.map(AsRef::as_ref)))
 }

@@ -113,9 +113,7 @@ pub fn Rows(props: &RowsProps) -> Html {
             reveal(&frame, height, to);
         })
     };
-    let descendant = (first..last)
-        .contains(&*active)
-        .then(|| format!("{id}-{}", *active));
+    let descendant = (first..last).contains(&*active).then(|| format!("{id}-{}", *active));
     html! {
         <div class="virtual-rows" ref={frame} onscroll={Callback::from(move |_: Event| measure())}>
             <table class="table" role="grid" tabindex="0" aria-label={props.label.clone()} aria-rowcount={(props.count + 1).to_string()} aria-activedescendant={descendant} {onkeydown}>
@@ -248,13 +246,7 @@ impl Viewport {
 
 impl Default for Viewport {
     fn default() -> Self {
-        Self {
-            first: 0,
-            rows: 2 * MARGIN,
-            page: 1,
-            height: 32.0,
-            head: 0,
-        }
+        Self { first: 0, rows: 2 * MARGIN, page: 1, height: 32.0, head: 0 }
     }
 }
 

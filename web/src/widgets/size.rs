@@ -34,9 +34,5 @@ pub fn use_frame(node: NodeRef) -> Option<Frame> {
         }
     });
     let (width, height) = *size;
-    (width > 0).then(|| Frame {
-        width,
-        height,
-        locale: locale(),
-    })
+    (width > 0).then(|| Frame { width, height, locale: locale() })
 }

@@ -26,11 +26,8 @@ pub fn steps_under_headings(
     marks_code: bool,
     controls: Controls<'_>,
 ) -> Html {
-    let controls = Vec::from_iter(
-        steps
-            .iter()
-            .map(|step| step.command.as_ref().and_then(controls)),
-    );
+    let controls =
+        Vec::from_iter(steps.iter().map(|step| step.command.as_ref().and_then(controls)));
     html! { if !steps.is_empty() { <Steps steps={steps.to_vec()} target={target.clone()} {marks_code} has_headings=true {controls} /> } }
 }
 
@@ -112,9 +109,7 @@ fn item(
         fields.extend(command.fields);
         ui::command(&command.text)
     });
-    let of_cluster = fields
-        .extract_if(.., |variable, _| variable.is_of_cluster())
-        .collect();
+    let of_cluster = fields.extract_if(.., |variable, _| variable.is_of_cluster()).collect();
     let command = html! { <>{ fields::row(fields) }{ command }</> };
     let item = html! {
         <li value={number.map(|number| number.to_string())}>

@@ -70,12 +70,8 @@ fn tab_index(is_selected: bool) -> &'static str {
 fn arrow_keys(selected: usize, on_select: &Callback<usize>) -> Callback<KeyboardEvent> {
     let on_select = on_select.clone();
     Callback::from(move |event: KeyboardEvent| {
-        let row = event
-            .target_dyn_into::<Element>()
-            .and_then(|button| button.parent_element());
-        let buttons = row
-            .map(|row| dom::elements(&row, "button"))
-            .unwrap_or_default();
+        let row = event.target_dyn_into::<Element>().and_then(|button| button.parent_element());
+        let buttons = row.map(|row| dom::elements(&row, "button")).unwrap_or_default();
         // Alt and an arrow key is the browser's Back or Forward.
         if !event.alt_key()
             && let Some(index) = dom::index_for_key(&event.key(), selected, buttons.len())

@@ -50,12 +50,8 @@ pub fn flowing(text: &str) -> Html {
     let mut words = text.split(' ').peekable();
     let (mut parts, mut plain) = (Vec::new(), String::new());
     while let Some(word) = words.next() {
-        let is_unit = |next: &&str| {
-            matches!(
-                next.trim_end_matches(['.', ',', ';', ')']),
-                "s" | "ms" | "min"
-            )
-        };
+        let is_unit =
+            |next: &&str| matches!(next.trim_end_matches(['.', ',', ';', ')']), "s" | "ms" | "min");
         let special = match words.next_if(is_unit) {
             Some(unit) if word.len() <= WORD_MAX => {
                 Some(html! { <span class="nowrap">{ format!("{word} {unit}") }</span> })
@@ -176,8 +172,7 @@ fn dotted(code: &str) -> Html {
 #[hook]
 pub fn use_id() -> AttrValue {
     static NEXT: AtomicU32 = AtomicU32::new(0);
-    let id = use_memo((), |()| {
-        AttrValue::from(format!("id{}", NEXT.fetch_add(1, Ordering::Relaxed)))
-    });
+    let id =
+        use_memo((), |()| AttrValue::from(format!("id{}", NEXT.fetch_add(1, Ordering::Relaxed))));
     (*id).clone()
 }

@@ -15,11 +15,7 @@ pub struct Artifacts {
 
 impl Artifacts {
     pub fn new(profile: Profile) -> Self {
-        Self {
-            profile,
-            built: OnceLock::new(),
-            installed: OnceLock::new(),
-        }
+        Self { profile, built: OnceLock::new(), installed: OnceLock::new() }
     }
 
     /// Builds the page and the package.

@@ -52,9 +52,8 @@ fn run_stage(stage: Stage, selection: &Selection, artifacts: &Artifacts, report:
     let Selection { part, filter, .. } = *selection;
     let rust_tests = |report: &mut Report, name, quick: &[Targets], slow: &[Targets]| {
         let slow = if part == Part::Quick { &[] } else { slow };
-        report.tests(name, |durations| {
-            rust::tests(&[quick, slow].concat(), part, filter, durations)
-        });
+        report
+            .tests(name, |durations| rust::tests(&[quick, slow].concat(), part, filter, durations));
     };
     match stage {
         Stage::Fmt => report.check("fmt", rust::fmt),

@@ -18,29 +18,15 @@ type Check = fn(&Installed) -> Result<()>;
 /// The checks of the `package` stage that use the tarball.
 pub const CHECKS: [(&str, Check); 5] = [
     ("package: import and require", Installed::load),
-    ("package: types", |package| {
-        node_tool("tsc")
-            .arg("--project")
-            .arg(&package.project)
-            .run()
-    }),
+    ("package: types", |package| node_tool("tsc").arg("--project").arg(&package.project).run()),
     ("package: publint", |package| {
-        node_tool("publint")
-            .arg(&package.tarball)
-            .arg("--strict")
-            .run()
+        node_tool("publint").arg(&package.tarball).arg("--strict").run()
     }),
     ("package: are the types wrong", |package| {
-        node_tool("attw")
-            .arg(&package.tarball)
-            .arg("--profile=esm-only")
-            .run()
+        node_tool("attw").arg(&package.tarball).arg("--profile=esm-only").run()
     }),
     ("package: publish, dry run", |_| {
-        npm("publish")
-            .args(["--dry-run", "--offline"])
-            .current_dir(root().join("npm"))
-            .run()
+        npm("publish").args(["--dry-run", "--offline"]).current_dir(root().join("npm")).run()
     }),
 ];
 
@@ -91,10 +77,7 @@ impl Installed {
 
     fn load(&self) -> Result<()> {
         for script in ["esm.mjs", "cjs.cjs"] {
-            command("node")
-                .arg(script)
-                .current_dir(&self.project)
-                .run()?;
+            command("node").arg(script).current_dir(&self.project).run()?;
         }
         Ok(())
     }

@@ -41,21 +41,13 @@ impl Report {
     }
 
     pub fn finish(self) -> ExitCode {
-        let Self {
-            lines,
-            failed,
-            durations,
-        } = self;
+        let Self { lines, failed, durations } = self;
         if !durations.is_empty() {
             println!("\nThe slowest tests:\n{}", slowest(durations).join("\n"));
         }
         println!("\n{}", lines.join("\n"));
         println!("{} passed, {failed} failed", lines.len() - failed);
-        if failed == 0 {
-            ExitCode::SUCCESS
-        } else {
-            ExitCode::FAILURE
-        }
+        if failed == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE }
     }
 }
 
@@ -78,9 +70,6 @@ mod tests {
         let test = |seconds| (Duration::from_secs(seconds), format!("test {seconds}"));
         let lines = slowest((1..=12).map(test).collect());
         assert_eq!(lines.len(), 10);
-        assert_eq!(
-            [&lines[0], &lines[9]],
-            [" 12.0 s test 12", "  3.0 s test 3"]
-        );
+        assert_eq!([&lines[0], &lines[9]], [" 12.0 s test 12", "  3.0 s test 3"]);
     }
 }

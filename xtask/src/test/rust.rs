@@ -76,9 +76,7 @@ pub fn tests(
     durations: &mut Durations,
 ) -> Result<()> {
     let is_crate = |name: &&str| root().join("src").join(name).join("tests").is_dir();
-    let package = filter
-        .filter(is_crate)
-        .map(|name| format!("--package=orrery-{name}"));
+    let package = filter.filter(is_crate).map(|name| format!("--package=orrery-{name}"));
     let (crates, filter) = match &package {
         Some(package) => (vec![package.as_str()], None),
         None => (NATIVE.to_vec(), filter),
@@ -91,10 +89,7 @@ pub fn tests(
             continue;
         }
         let mut cargo = cargo("test");
-        cargo
-            .args(&crates)
-            .args([target.flag(), "--no-fail-fast"])
-            .args(filter);
+        cargo.args(&crates).args([target.flag(), "--no-fail-fast"]).args(filter);
         report_times(&mut cargo);
         if part == Part::Quick {
             cargo.args(SLOW_TESTS.iter().map(|name| format!("--skip={name}")));
@@ -135,10 +130,7 @@ fn test_duration(line: &str) -> Option<(Duration, String)> {
 }
 
 pub fn documentation_examples() -> Result<()> {
-    cargo("test")
-        .args(NATIVE)
-        .args(["--doc", "--no-fail-fast"])
-        .run()
+    cargo("test").args(NATIVE).args(["--doc", "--no-fail-fast"]).run()
 }
 
 /// The profile `test` optimises some of xtask's dependencies, so it would compile them again.
@@ -169,9 +161,7 @@ pub fn lint_commands() -> Result<Vec<Command>> {
 fn clippy_commands() -> [Command; 2] {
     [NATIVE, XTASK].map(|crates| {
         let mut clippy = cargo("clippy");
-        clippy
-            .args(crates)
-            .args(["--all-targets", "--", "-Dwarnings"]);
+        clippy.args(crates).args(["--all-targets", "--", "-Dwarnings"]);
         clippy
     })
 }

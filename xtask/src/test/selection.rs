@@ -120,18 +120,10 @@ impl<'a> Selection<'a> {
                 Err(_) => return Err(unknown(word)),
             }
         }
-        let default_part = if words.is_empty() {
-            Part::Quick
-        } else {
-            Part::Both
-        };
+        let default_part = if words.is_empty() { Part::Quick } else { Part::Both };
         let part = part.unwrap_or(default_part);
         if words.is_empty() {
-            stages.extend(
-                Stage::value_variants()
-                    .iter()
-                    .filter(|stage| stage.is_in(part)),
-            );
+            stages.extend(Stage::value_variants().iter().filter(|stage| stage.is_in(part)));
         } else if stages.is_empty() {
             stages.insert(Stage::Native);
         }
@@ -145,16 +137,9 @@ impl<'a> Selection<'a> {
             stages.retain(|stage| !stage.is_part_of_native());
         }
         if let Some(word) = filter {
-            ensure!(
-                stages.iter().any(|stage| stage.takes_filter()),
-                unknown(word)
-            );
+            ensure!(stages.iter().any(|stage| stage.takes_filter()), unknown(word));
         }
-        Ok(Self {
-            stages,
-            part,
-            filter,
-        })
+        Ok(Self { stages, part, filter })
     }
 
     /// The build that the JavaScript stages test.
@@ -192,9 +177,7 @@ mod tests {
 
     #[test]
     fn the_two_parts_have_every_stage() {
-        let all = [
-            Fmt, Biome, Native, Build, Tsc, Package, Node, Browser, Clippy, Doc,
-        ];
+        let all = [Fmt, Biome, Native, Build, Tsc, Package, Node, Browser, Clippy, Doc];
         assert_eq!(stages_of(Part::Both), all.into());
         assert_eq!(&stages_of(Part::Quick) | &stages_of(Part::Slow), all.into());
     }
@@ -224,15 +207,11 @@ mod tests {
     #[test]
     fn the_jobs_of_the_workflow_run_both_parts() {
         let workflow = include_str!("../../../.github/workflows/release.yml");
-        for call in [
-            "cargo xtask test",
-            "cargo xtask test --slow ${{ matrix.stages }}",
-        ] {
+        for call in ["cargo xtask test", "cargo xtask test --slow ${{ matrix.stages }}"] {
             assert!(workflow.contains(&format!("- run: {call}\n")), "{call}");
         }
-        let jobs = workflow
-            .lines()
-            .filter_map(|line| line.split_once(" stages: ")?.1.strip_suffix(" }"));
+        let jobs =
+            workflow.lines().filter_map(|line| line.split_once(" stages: ")?.1.strip_suffix(" }"));
         let words = Vec::from_iter(jobs.flat_map(str::split_whitespace));
         assert!(!words.is_empty());
         let selection = Selection::parse(Some(Part::Slow), &words).unwrap();

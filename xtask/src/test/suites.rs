@@ -14,15 +14,10 @@ pub struct Suite {
     quick: &'static [&'static str],
 }
 
-pub const TOOLING: Suite = Suite {
-    directory: "tests/tooling",
-    quick: &["crates.", "links.", "manifests.", "portable."],
-};
+pub const TOOLING: Suite =
+    Suite { directory: "tests/tooling", quick: &["crates.", "links.", "manifests.", "portable."] };
 
-pub const INSTALL: Suite = Suite {
-    directory: "tests/install",
-    quick: &[],
-};
+pub const INSTALL: Suite = Suite { directory: "tests/install", quick: &[] };
 
 pub const NODE: Suite = Suite {
     directory: "tests/node",

@@ -114,10 +114,7 @@ impl Action {
             Self::RestartDespite(code) => delete_pod(broker, &[code]),
             Self::RestartController => delete_pod(
                 broker,
-                &[
-                    registry::BROKER_NOT_BACK.name,
-                    registry::PARTITION_STOPPED.name,
-                ],
+                &[registry::BROKER_NOT_BACK.name, registry::PARTITION_STOPPED.name],
             ),
             Self::RollBack => BrokerAction::RollBackRelease.guarded(System::Kaas, accepts),
             Self::Undo => BrokerAction::UndoRollout.guarded(System::Kaas, accepts),
@@ -138,12 +135,7 @@ impl Action {
             Self::Topics(filter) => Command::Topics(filter),
             Self::Group(flags) => Command::Group(group, flags),
             Self::Restart => delete_pod(broker, &[]),
-            Self::Reset(to) => Command::Reset {
-                group,
-                topic: None,
-                partitions: Vec::new(),
-                to,
-            },
+            Self::Reset(to) => Command::Reset { group, topic: None, partitions: Vec::new(), to },
             Self::ExportGroup => Command::ExportGroup,
             Self::PrintOffsets => Command::PrintOffsets(group),
             Self::DeleteOffsets => Command::DeleteOffsets,
@@ -157,11 +149,6 @@ impl Command {
         topic: Option<String>,
         partitions: Vec<u32>,
     ) -> Self {
-        Self::Reset {
-            group,
-            topic,
-            partitions,
-            to: ResetTo::PartitionStart,
-        }
+        Self::Reset { group, topic, partitions, to: ResetTo::PartitionStart }
     }
 }

@@ -52,18 +52,12 @@ impl CauseRemedy {
 
     #[must_use]
     pub fn instead(self) -> Self {
-        Self {
-            is_alternative: true,
-            ..self
-        }
+        Self { is_alternative: true, ..self }
     }
 
     #[must_use]
     pub fn under(self, heading: impl Into<Message>) -> Self {
-        Self {
-            heading: Some(heading.into()),
-            ..self
-        }
+        Self { heading: Some(heading.into()), ..self }
     }
 
     /// Whether it resets a group. One that is yet to get its id has no consumers to stop.
@@ -83,27 +77,18 @@ impl CauseRemedy {
             let named =
                 |id: &String| Message::new(keys::STEP_STOP_FOR_RESET).with("group", id.as_str());
             stop = Some(Step::new(
-                group
-                    .as_ref()
-                    .map_or_else(|| keys::STEP_STOP_UNNAMED.into(), named),
+                group.as_ref().map_or_else(|| keys::STEP_STOP_UNNAMED.into(), named),
             ));
             start = Some(Step::new(keys::STEP_START_AFTER_RESET));
             own = own.noting([keys::STEP_RESET_WAITS]);
         }
         // What decides on the whole remedy stands before its first step.
         let condition = self.condition.or_else(|| own.0.condition.take());
-        let warnings = self
-            .warning
-            .into_iter()
-            .chain(std::mem::take(&mut own.0.warnings));
+        let warnings = self.warning.into_iter().chain(std::mem::take(&mut own.0.warnings));
         let mut steps = Vec::from_iter(stop);
         steps.extend(self.preparations.into_iter().map(Step::new));
         steps.push(own.running(self.command));
-        steps.extend(
-            start
-                .into_iter()
-                .chain(steps_for(self.broker, self.procedure)),
-        );
+        steps.extend(start.into_iter().chain(steps_for(self.broker, self.procedure)));
         steps.extend(self.later.into_iter().map(Step::new));
         if let Some(first) = steps.first_mut() {
             first.0.warnings.splice(..0, warnings);

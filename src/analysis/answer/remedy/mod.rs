@@ -206,9 +206,9 @@ impl Remedy<'_> {
             Self::CompareAgain(system) => {
                 run(keys::WORSE_DO_COMPARE, Command::CompareAgain(*system))
             }
-            Self::CompareWhenBack => Self::CompareAgain(System::Kaas)
-                .step()
-                .under(registry::BROKER_NOT_BACK.repair()),
+            Self::CompareWhenBack => {
+                Self::CompareAgain(System::Kaas).step().under(registry::BROKER_NOT_BACK.repair())
+            }
             Self::CheckGap => Step::new(keys::WORSE_DO_CHECK_GAP).under(keys::HEADING_EVIDENCE),
             Self::CheckResets => {
                 run(keys::WORSE_DO_CHECK_RESETS, Command::Diagnose).under(keys::HEADING_EVIDENCE)
@@ -272,9 +272,7 @@ impl Remedy<'_> {
                     Some(guard),
                     (*election != Election::None).then_some(keys::TABLES_PLAN_DO_ELECT),
                 ];
-                Step::new(text)
-                    .noting(remarks.into_iter().flatten())
-                    .running(command.clone())
+                Step::new(text).noting(remarks.into_iter().flatten()).running(command.clone())
             }
             Self::CheckCertificate => {
                 run(keys::PLAN_DO_CHECK_CERTIFICATE, Command::CheckCertificate)
@@ -317,34 +315,24 @@ impl Remedy<'_> {
                 run(keys::GUARD_DO_CHECK_REPAIR, Command::CompareAgain(*system))
                     .under(keys::GUARD_HEADING_CHECK)
             }
-            Self::CheckStep(system) => Self::CompareAgain(*system)
-                .step()
-                .under(keys::GUARD_HEADING_CHECK),
-            Self::CheckRestart(system) => {
-                Self::CheckStep(*system)
-                    .step()
-                    .running(Command::CompareWith(
-                        *system,
-                        "--fail-on no-restart".to_owned(),
-                    ))
+            Self::CheckStep(system) => {
+                Self::CompareAgain(*system).step().under(keys::GUARD_HEADING_CHECK)
             }
-            Self::CheckAccepting {
-                system,
-                options,
-                problems,
-            } => Step::alternative(
+            Self::CheckRestart(system) => Self::CheckStep(*system)
+                .step()
+                .running(Command::CompareWith(*system, "--fail-on no-restart".to_owned())),
+            Self::CheckAccepting { system, options, problems } => Step::alternative(
                 Message::new(keys::GUARD_DO_CHECK_AGAIN).with("items", problems.as_str()),
             )
             .under(keys::GUARD_HEADING_CHECK_AGAIN)
             .running(Command::CompareWith(*system, options.clone()))
             .routine(),
-            Self::LoadOffsetsAfterStep(version) => Self::LoadOffsets(*version)
-                .step()
-                .under(keys::GUARD_HEADING_FINISH)
-                .routine(),
-            Self::ContinueRollout => Step::new(keys::GUARD_DO_CONTINUE)
-                .under(keys::GUARD_HEADING_FINISH)
-                .routine(),
+            Self::LoadOffsetsAfterStep(version) => {
+                Self::LoadOffsets(*version).step().under(keys::GUARD_HEADING_FINISH).routine()
+            }
+            Self::ContinueRollout => {
+                Step::new(keys::GUARD_DO_CONTINUE).under(keys::GUARD_HEADING_FINISH).routine()
+            }
 
             Self::RemoveVoters(voters) if voters.is_empty() => Step::new(keys::STEP_STATIC_QUORUM),
             Self::RemoveVoters(voters) => run(keys::STEP_REMOVE_VOTERS, remove_voters(voters)),
@@ -357,11 +345,7 @@ impl Remedy<'_> {
 
             Self::AddReplicas => reassign(keys::TABLES_PLAN_DO_REPLICAS.into()),
             Self::AddReplicasOrAccept => reassign(keys::TABLES_PLAN_DO_UNLESS.into()),
-            Self::RemoveThrottle(Throttle {
-                topic,
-                is_pseudonym,
-                settings,
-            }) => {
+            Self::RemoveThrottle(Throttle { topic, is_pseudonym, settings }) => {
                 let name = (!is_pseudonym).then(|| topic.to_string());
                 Step::new(Message::new(keys::STEP_REMOVE_THROTTLE).with("topic", &**topic))
                     .running(Command::DeleteSettings(name, settings.clone()))
@@ -371,10 +355,9 @@ impl Remedy<'_> {
             Self::ElectLeaders => run(keys::WORSE_DO_ELECT, Command::ElectLeaders),
 
             Self::SaveOffsets => run(keys::STEP_SAVE_OFFSETS, Command::Copy(System::Kaas)),
-            Self::RepairOffsets {
-                repairs,
-                needs_restart,
-            } => repair_offsets(repairs, *needs_restart),
+            Self::RepairOffsets { repairs, needs_restart } => {
+                repair_offsets(repairs, *needs_restart)
+            }
             Self::RepairProducerIds(brokers) => {
                 let files = brokers.iter().map(|id| format!("producer_ids/{id}.json"));
                 let files = Vec::from_iter(files).join(", ");
@@ -393,13 +376,7 @@ impl Remedy<'_> {
             Self::StartConsumers => Step::new(keys::PLAN_DO_START_CONSUMERS),
             Self::CheckConsumers => run(keys::WORSE_DO_CONSUMERS, Command::Diagnose),
 
-            Self::Accept {
-                options,
-                more,
-                risks_offsets,
-                is_alternative,
-                is_detail,
-            } => {
+            Self::Accept { options, more, risks_offsets, is_alternative, is_detail } => {
                 let key = match risks_offsets {
                     true => keys::IGNORE_ACCEPT_MOVE,
                     false => keys::IGNORE_ACCEPT,
@@ -409,9 +386,7 @@ impl Remedy<'_> {
                     true => Step::alternative(text).under(keys::IGNORE_ACCEPT_HEADING_OR),
                     false => Step::new(text).under(keys::IGNORE_ACCEPT_HEADING),
                 };
-                step.running(Command::Options(options.clone()))
-                    .routine()
-                    .detail_if(*is_detail)
+                step.running(Command::Options(options.clone())).routine().detail_if(*is_detail)
             }
             Self::OtherFindings => Step::new(keys::STEP_OTHER_FINDINGS),
             Self::OtherProblems => Step::new(keys::WORSE_DO_OTHERS),
@@ -435,16 +410,12 @@ impl Remedy<'_> {
 }
 
 fn remove_voters(voters: &[(u32, String)]) -> Command {
-    let each = voters
-        .iter()
-        .map(|(id, directory)| Command::RemoveVoter(*id, directory.clone()));
+    let each = voters.iter().map(|(id, directory)| Command::RemoveVoter(*id, directory.clone()));
     Command::All(each.collect())
 }
 
 fn reassign(text: Message) -> Step {
-    Step::new(text)
-        .noting([keys::TABLES_PLAN_COPYING])
-        .running(Command::Reassign(Vec::new()))
+    Step::new(text).noting([keys::TABLES_PLAN_COPYING]).running(Command::Reassign(Vec::new()))
 }
 
 fn repair_offsets(repairs: &[OffsetsRepair], needs_restart: bool) -> Step {
@@ -468,10 +439,7 @@ pub(crate) fn name_moved_groups(
     steps: &mut [Step],
     moved: impl FnOnce() -> (Vec<String>, Option<Message>),
 ) {
-    if let Some(step) = steps
-        .iter_mut()
-        .find(|step| step.command == Some(Command::Recompute))
-    {
+    if let Some(step) = steps.iter_mut().find(|step| step.command == Some(Command::Recompute)) {
         let (groups, remark) = moved();
         step.0.notes.extend(remark);
         (step.0.names_groups, step.0.groups) = (groups.len() <= MOVED_NAMED_MAX, groups);

@@ -87,18 +87,13 @@ impl Known<'_> {
             ("cause", "unknown"),
         ];
         Self {
-            arguments: names
-                .map(|(name, variable)| (name, variable.to_owned()))
-                .into(),
+            arguments: names.map(|(name, variable)| (name, variable.to_owned())).into(),
             ..Self::default()
         }
     }
 
     pub fn steps(&self, procedure: Procedure) -> Vec<Step> {
-        let throttles = self
-            .throttles
-            .iter()
-            .map(|one| Remedy::RemoveThrottle(one).step());
+        let throttles = self.throttles.iter().map(|one| Remedy::RemoveThrottle(one).step());
         throttles.chain(self.follow(procedure)).collect()
     }
 
@@ -128,27 +123,20 @@ impl Known<'_> {
                 Vec::from_iter(self.advice.clone().map(|text| run(text, *action)))
             }
             Operation::On(system, steps) if self.system == Some(*system) => self.follow(steps),
-            Operation::On(system, steps) if self.system.is_none() => self
-                .follow(steps)
-                .into_iter()
-                .map(|step| step.only_on(*system))
-                .collect(),
+            Operation::On(system, steps) if self.system.is_none() => {
+                self.follow(steps).into_iter().map(|step| step.only_on(*system)).collect()
+            }
             Operation::On(..) => Vec::new(),
             Operation::AddVoters => vec![Remedy::AddVoters(self.nodes).step()],
             Operation::Restore => Restoration::template(),
             Operation::RepairFiles => self.files.iter().map(repair_file).collect(),
-            Operation::RepairMovedFiles => self
-                .files
-                .iter()
-                .filter(|file| file.is_of_reassignment)
-                .map(repair_file)
-                .collect(),
+            Operation::RepairMovedFiles => {
+                self.files.iter().filter(|file| file.is_of_reassignment).map(repair_file).collect()
+            }
             Operation::OrStartBroker => {
                 let start = self.sentence(keys::STEP_START_BROKER);
                 let files = self.files.iter().filter(|file| !file.is_of_reassignment);
-                let steps = files
-                    .map(repair_file)
-                    .chain([run(start.clone(), Action::Pod)]);
+                let steps = files.map(repair_file).chain([run(start.clone(), Action::Pod)]);
                 steps.map(|step| step.instead(&start)).collect()
             }
             Operation::StopExposed => vec![Remedy::StopExposed(self.exposed).step()],
@@ -163,9 +151,7 @@ impl Known<'_> {
             Some(_) => Message::new(key).with("kaas", self.version.variant()),
             None => key.into(),
         };
-        arguments.fold(text, |message, (name, value)| {
-            message.with(name, value.as_str())
-        })
+        arguments.fold(text, |message, (name, value)| message.with(name, value.as_str()))
     }
 
     fn command(&self, action: Action) -> Option<Command> {
@@ -185,19 +171,11 @@ pub fn steps_of(procedure: Procedure) -> Vec<Step> {
 /// Like [`steps_of`], with the name of the broker if that is known.
 pub(super) fn steps_for(broker: Option<String>, procedure: Procedure) -> Vec<Step> {
     let mut known = Known::unnamed();
-    for (_, value) in known
-        .arguments
-        .iter_mut()
-        .filter(|(name, _)| *name == "broker")
-    {
+    for (_, value) in known.arguments.iter_mut().filter(|(name, _)| *name == "broker") {
         broker.iter().for_each(|id| value.clone_from(id));
     }
     let command = |action: Action| action.command([None, None, broker.clone()], Vec::new());
-    Known {
-        command: Some(&command),
-        ..known
-    }
-    .steps(procedure)
+    Known { command: Some(&command), ..known }.steps(procedure)
 }
 
 fn repair_file(file: &FileRepair) -> Step {

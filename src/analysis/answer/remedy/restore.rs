@@ -43,19 +43,12 @@ impl Restoration {
         let files = Files {
             group_count: 1,
             script: format!("{directory}/restore.sh"),
-            write: Some(Command::WriteRestore {
-                directory,
-                has_earlier: false,
-            }),
+            write: Some(Command::WriteRestore { directory, has_earlier: false }),
             has_topic_ids: false,
             needs_check: true,
         };
-        let restoration = Self {
-            running: groups.clone(),
-            groups,
-            files: Some(files),
-            ..Self::default()
-        };
+        let restoration =
+            Self { running: groups.clone(), groups, files: Some(files), ..Self::default() };
         let steps = restoration.steps().into_iter();
         steps
             .map(|step| match step.command {
@@ -68,8 +61,7 @@ impl Restoration {
     /// The only step for an answer that has no real names.
     pub fn step_without_names(write: Command) -> Step {
         let step = Step::new(keys::DIFF_DO_WRITE).running(write);
-        step.unless(keys::DIFF_UNLESS_INTENDED)
-            .under(keys::DIFF_HEADING_RESTORE_UNNAMED)
+        step.unless(keys::DIFF_UNLESS_INTENDED).under(keys::DIFF_HEADING_RESTORE_UNNAMED)
     }
 
     pub fn steps(self) -> Vec<Step> {
@@ -88,51 +80,27 @@ impl Restoration {
             has_consumers.then(|| Step::for_groups(keys::DIFF_DO_STOP, self.running)),
         );
         steps.extend(self.files.into_iter().flat_map(Files::steps));
-        steps.extend(
-            self.resets
-                .into_iter()
-                .map(|(text, reset)| Step::new(text).running(reset)),
-        );
-        steps.extend(
-            self.other_reset
-                .map(|(text, reset)| Step::alternative(text).running(reset)),
-        );
-        steps.extend(
-            self.needs_join
-                .map(|version| Remedy::LoadOffsets(version).step()),
-        );
+        steps.extend(self.resets.into_iter().map(|(text, reset)| Step::new(text).running(reset)));
+        steps.extend(self.other_reset.map(|(text, reset)| Step::alternative(text).running(reset)));
+        steps.extend(self.needs_join.map(|version| Remedy::LoadOffsets(version).step()));
         steps.extend(has_consumers.then(|| Step::new(keys::DIFF_DO_START)));
         if let Some(first) = steps.first_mut() {
             *first = first.clone().unless(condition);
         }
-        steps
-            .into_iter()
-            .map(|step| step.under(heading.clone()))
-            .collect()
+        steps.into_iter().map(|step| step.under(heading.clone())).collect()
     }
 }
 
 impl Files {
     /// Writes the files, commits them, and checks that they are stored.
     fn steps(self) -> impl Iterator<Item = Step> {
-        let write = self
-            .write
-            .map(|command| Step::new(keys::DIFF_DO_WRITE).running(command));
+        let write = self.write.map(|command| Step::new(keys::DIFF_DO_WRITE).running(command));
         let mut commit =
             Step::new(Message::new(keys::DIFF_DO_RESTORE).with("count", u32_of(self.group_count)));
-        commit
-            .0
-            .warnings
-            .extend((!self.has_topic_ids).then(|| keys::DIFF_DO_EDIT.into()));
-        let commit = commit.running(Command::RunRestore {
-            script: self.script.clone(),
-        });
-        let check = Step::new(keys::DIFF_DO_CHECK).running(Command::CheckRestore {
-            script: self.script,
-        });
-        write
-            .into_iter()
-            .chain([commit])
-            .chain(self.needs_check.then_some(check))
+        commit.0.warnings.extend((!self.has_topic_ids).then(|| keys::DIFF_DO_EDIT.into()));
+        let commit = commit.running(Command::RunRestore { script: self.script.clone() });
+        let check =
+            Step::new(keys::DIFF_DO_CHECK).running(Command::CheckRestore { script: self.script });
+        write.into_iter().chain([commit]).chain(self.needs_check.then_some(check))
     }
 }

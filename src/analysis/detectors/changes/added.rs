@@ -13,9 +13,7 @@ use crate::{keys, registry};
 pub fn in_tables([before, after]: [&Tables; 2]) -> Option<Problem> {
     problem(after.groups.iter().filter_map(|(id, new)| {
         let (old, new) = (&before.groups.get(id)?.offsets, &new.offsets);
-        let committed = new
-            .iter()
-            .filter(|row| row.committed.is_some_and(|offset| offset > 0));
+        let committed = new.iter().filter(|row| row.committed.is_some_and(|offset| offset > 0));
         let known = old.iter().filter_map(|row| row.partition.clone());
         (new.len() > old.len()
             && has_more(known, committed.filter_map(|row| row.partition.clone())))
@@ -32,14 +30,9 @@ pub fn unread_in_tables([before, after]: [&Tables; 2]) -> Option<Problem> {
     let grown = Vec::from_iter(grown);
     let groups = after.groups.iter().filter(|(_, group)| {
         grown.iter().any(|(topic, added)| {
-            let places = group
-                .offsets
-                .iter()
-                .filter_map(|row| row.partition.as_ref());
+            let places = group.offsets.iter().filter_map(|row| row.partition.as_ref());
             let own = BTreeSet::from_iter(
-                places
-                    .filter(|(name, _)| **name == ***topic)
-                    .map(|(_, index)| *index),
+                places.filter(|(name, _)| **name == ***topic).map(|(_, index)| *index),
             );
             !own.is_empty() && added.clone().any(|index| !own.contains(&index))
         })
@@ -53,30 +46,18 @@ pub fn unread_in_volumes(
     ignore: &Ignore,
 ) -> Option<Problem> {
     let [old, new] = volumes.map(|volume| {
-        let rows = volume
-            .accepted()
-            .into_iter()
-            .flat_map(|assignment| &assignment.partitions);
+        let rows = volume.accepted().into_iter().flat_map(|assignment| &assignment.partitions);
         BTreeSet::from_iter(rows.map(|row| (row.topic.as_str(), row.partition)))
     });
-    let added = Vec::from_iter(
-        new.difference(&old)
-            .filter(|(topic, _)| old.contains(&(topic, 0))),
-    );
+    let added = Vec::from_iter(new.difference(&old).filter(|(topic, _)| old.contains(&(topic, 0))));
     let files = after.groups.iter().filter(|_| !added.is_empty());
     unread(files.filter_map(|file| {
         let own = BTreeSet::from_iter(
-            file.content
-                .loaded()?
-                .offsets
-                .iter()
-                .filter_map(|entry| entry.place()),
+            file.content.loaded()?.offsets.iter().filter_map(|entry| entry.place()),
         );
         let topics = BTreeSet::from_iter(own.iter().map(|(topic, _)| topic));
         (before.file_of(&file.group_id).is_some()
-            && added
-                .iter()
-                .any(|place| topics.contains(&place.0) && !own.contains(place))
+            && added.iter().any(|place| topics.contains(&place.0) && !own.contains(place))
             && !ignore.covers_group(&file.group_id))
         .then_some(&file.group_id)
     }))
@@ -114,9 +95,5 @@ fn has_more<T: Ord, P: Ord>(
 }
 
 fn problem<'a>(ids: impl Iterator<Item = &'a String>) -> Option<Problem> {
-    maybe_skipped(
-        registry::PARTITIONS_ADDED,
-        keys::WORSE_ADDED_PARTITIONS,
-        ids.map(String::as_str),
-    )
+    maybe_skipped(registry::PARTITIONS_ADDED, keys::WORSE_ADDED_PARTITIONS, ids.map(String::as_str))
 }

@@ -63,9 +63,7 @@ impl<'g> Baseline<'g> {
                     Pace::Behind => (Pace::Behind, change.flow().consumed),
                     Pace::Stopped => (Pace::Stopped, 0),
                 };
-                baseline
-                    .partitions
-                    .insert((change.topic, change.partition), entry);
+                baseline.partitions.insert((change.topic, change.partition), entry);
             }
         }
         baseline
@@ -89,18 +87,12 @@ impl<'g> Baseline<'g> {
         interval_ms: u64,
         delay_ms: u64,
     ) -> bool {
-        let former = changes
-            .iter()
-            .map(|change| self.get(change).1)
-            .fold(0, u64::saturating_add);
+        let former = changes.iter().map(|change| self.get(change).1).fold(0, u64::saturating_add);
         let committed_ms = interval_ms.saturating_sub(delay_ms);
         let at_former_pace = former
             .saturating_mul(committed_ms)
             .checked_div(self.interval_ms.saturating_add(delay_ms));
-        let arrived = flow
-            .arriving(committed_ms, Some(interval_ms))
-            .unwrap_or(0)
-            .max(1);
+        let arrived = flow.arriving(committed_ms, Some(interval_ms)).unwrap_or(0).max(1);
         let expected = at_former_pace.map_or(0, |count| count.min(arrived));
         flow.after >= LAG_MIN && flow.consumed.saturating_mul(3) < expected.saturating_mul(2)
     }

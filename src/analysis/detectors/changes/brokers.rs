@@ -107,20 +107,14 @@ pub fn of_tables(
         if only_follows && !is_unsynced && shows_all_topics {
             followers.push(id);
         } else if is_unsynced || only_follows {
-            let remedy = if is_unsynced {
-                Remedy::StartBrokers(vec![id])
-            } else {
-                Remedy::ElectLeaders
-            };
-            let problem = Problem::of(
-                registry::BROKER_NOT_BACK,
-                Standing::Worse,
-                keys::WORSE_KAFKA_BROKER,
-            )
-            .with_broker(&id.to_string())
-            .with("state", if is_unsynced { "unsynced" } else { "follower" })
-            .with("count", preferred)
-            .with_out_of_sync(Vec::from_iter(is_unsynced.then_some(id)), Vec::new());
+            let remedy =
+                if is_unsynced { Remedy::StartBrokers(vec![id]) } else { Remedy::ElectLeaders };
+            let problem =
+                Problem::of(registry::BROKER_NOT_BACK, Standing::Worse, keys::WORSE_KAFKA_BROKER)
+                    .with_broker(&id.to_string())
+                    .with("state", if is_unsynced { "unsynced" } else { "follower" })
+                    .with("count", preferred)
+                    .with_out_of_sync(Vec::from_iter(is_unsynced.then_some(id)), Vec::new());
             problems.push(
                 problem
                     .headed(keys::WORSE_BROKER)

@@ -99,11 +99,7 @@ impl TopicFacts<'_> {
     /// Applies the rules in the order of the table above. Most of them need the time between the tables.
     fn first_case(&self) -> Option<Detected> {
         let rules: &[fn(&Self) -> Option<Detected>] = match self.interval_ms {
-            None => &[
-                Self::no_owner,
-                Self::uncommitted,
-                Self::grown_in_unknown_time,
-            ],
+            None => &[Self::no_owner, Self::uncommitted, Self::grown_in_unknown_time],
             Some(_) => &[
                 Self::no_owner,
                 Self::old_lag,
@@ -134,8 +130,7 @@ impl TopicFacts<'_> {
     fn slower_partitions(&self) -> Option<Detected> {
         let (mut slower, interval_ms) = (self.topic.known.clone(), self.interval_ms?);
         slower.retain(|change| {
-            self.baseline
-                .is_slower(&[change], change.flow(), interval_ms, POLL_MS_MAX)
+            self.baseline.is_slower(&[change], change.flow(), interval_ms, POLL_MS_MAX)
         });
         detected(Case::Slower, &slower)
     }
@@ -144,9 +139,7 @@ impl TopicFacts<'_> {
         let (known, interval_ms) = (&self.topic.known, self.interval_ms?);
         let is_slower = |delay_ms| {
             !self.topic.is_busy
-                && self
-                    .baseline
-                    .is_slower(known, flow(known), interval_ms, delay_ms)
+                && self.baseline.is_slower(known, flow(known), interval_ms, delay_ms)
         };
         let (case, _) = [(Case::Slower, COMMIT_MS_MAX), (Case::MaybeSlower, 0)]
             .into_iter()
@@ -157,22 +150,10 @@ impl TopicFacts<'_> {
     fn uncommitted(&self) -> Option<Detected> {
         let partitions = &self.topic.uncommitted;
         let records = partitions.values().copied().fold(0, u64::saturating_add);
-        let case = if self.topic.never_commits {
-            Case::NeverCommits
-        } else {
-            Case::Uncommitted
-        };
-        let flow = Flow {
-            after: records,
-            produced: records,
-            ..Flow::default()
-        };
+        let case = if self.topic.never_commits { Case::NeverCommits } else { Case::Uncommitted };
+        let flow = Flow { after: records, produced: records, ..Flow::default() };
         (records >= WAITING_MIN).then(|| {
-            (
-                case,
-                listed_partitions(partitions.keys().map(|index| (self.name, *index))),
-                flow,
-            )
+            (case, listed_partitions(partitions.keys().map(|index| (self.name, *index))), flow)
         })
     }
 
@@ -201,10 +182,7 @@ impl TopicFacts<'_> {
     }
 
     fn grown(&self, case: Case, test: impl Fn(Flow) -> bool) -> Option<Detected> {
-        detected(
-            case,
-            &grown(&self.topic.without_backlog, self.interval_ms, test)?,
-        )
+        detected(case, &grown(&self.topic.without_backlog, self.interval_ms, test)?)
     }
 }
 
@@ -242,11 +220,9 @@ impl Case {
             Self::NoInterval => unknown(keys::WORSE_NO_INTERVAL, None),
             Self::TooClose => unknown(keys::WORSE_TOO_CLOSE, later),
             Self::Crawling => unknown(keys::WORSE_CRAWL, later),
-            Self::NeverCommits => Problem::of(
-                registry::LAG_GREW,
-                Standing::Changed,
-                keys::WORSE_UNCOMMITTED,
-            ),
+            Self::NeverCommits => {
+                Problem::of(registry::LAG_GREW, Standing::Changed, keys::WORSE_UNCOMMITTED)
+            }
             Self::Growing => Problem::of(registry::LAG_GREW, Standing::Changed, keys::WORSE_LAG),
             Self::Behind => Problem::of(registry::BEHIND, Standing::Known, keys::WORSE_LAG),
         };
@@ -262,10 +238,7 @@ impl Case {
             .with("produced", flow.produced)
             .with("time", vec![duration::approximate(COMMIT_MS_MAX)])
             .about([Subject::of(Field::Group, group).with(Field::Topic, topic)])
-            .detailed(Detail::Lag {
-                flow,
-                needs_interval: matches!(self, Self::NoInterval),
-            })
+            .detailed(Detail::Lag { flow, needs_interval: matches!(self, Self::NoInterval) })
     }
 }
 
@@ -284,9 +257,7 @@ impl Consumption {
             && pair.new.is_stopped()
             && !has_committed
             && !pair.changes.is_empty()
-            && earlier
-                .and_then(|tables| tables.groups.get(pair.id))
-                .is_none_or(Group::is_stopped);
+            && earlier.and_then(|tables| tables.groups.get(pair.id)).is_none_or(Group::is_stopped);
         let mut lagging = Vec::new();
         for (name, topic) in topics(pair, &baseline) {
             let has_lost_owners = without_owner.contains(name);
@@ -301,11 +272,7 @@ impl Consumption {
                 interval_ms: pair.interval_ms,
             };
             if has_waiting_records && let Some((case, partitions, flow)) = facts.first_case() {
-                let case = if is_between_runs {
-                    case.max(Case::Growing)
-                } else {
-                    case
-                };
+                let case = if is_between_runs { case.max(Case::Growing) } else { case };
                 lagging.push(case.problem([pair.id, name], &partitions, flow, asks_for_times));
             }
         }
@@ -356,9 +323,7 @@ fn topics<'c>(
             topic.known.extend(is_known.then_some(change));
             if !is_known && !had_backlog(&[change], pair.interval_ms) {
                 topic.without_backlog.extend((!is_busy).then_some(change));
-                topic
-                    .growing
-                    .extend(has_risen(change.flow(), pair.interval_ms).then_some(change));
+                topic.growing.extend(has_risen(change.flow(), pair.interval_ms).then_some(change));
             } else if !is_busy && change.after >= change.before {
                 topic.behind.push(change);
                 topic.has_unknown_pace |=
@@ -370,11 +335,9 @@ fn topics<'c>(
     for (index, row) in pair.new.offsets.iter().enumerate() {
         if let (Some((name, partition)), None, Some(end @ 1..)) =
             (&row.partition, row.committed, row.end)
-            && old_rows
-                .like(index, row)
-                .map_or(topics.contains_key(name), |old| {
-                    old.committed.is_none() && old.end == Some(0)
-                })
+            && old_rows.like(index, row).map_or(topics.contains_key(name), |old| {
+                old.committed.is_none() && old.end == Some(0)
+            })
         {
             let topic = topics.entry(name).or_default();
             topic.never_commits = pair.changes.is_empty();
@@ -387,9 +350,7 @@ fn topics<'c>(
 fn has_risen(flow: Flow, interval_ms: Option<u64>) -> bool {
     let rise = flow.after.saturating_sub(flow.before);
     rise >= WAITING_MIN
-        && flow
-            .arriving(GROWTH_MS, interval_ms)
-            .is_none_or(|arriving| rise >= arriving)
+        && flow.arriving(GROWTH_MS, interval_ms).is_none_or(|arriving| rise >= arriving)
 }
 
 /// The partitions whose lag has grown and passes `test`: alone, or else by member, or else all
@@ -422,11 +383,7 @@ fn grown<'c>(
 }
 
 fn had_backlog(part: &[&Change<'_>], interval_ms: Option<u64>) -> bool {
-    let age_ms = if is_owner_silent(part) {
-        POLL_MS_MAX
-    } else {
-        BACKLOG_MS
-    };
+    let age_ms = if is_owner_silent(part) { POLL_MS_MAX } else { BACKLOG_MS };
     let flow = flow(part);
     let arriving = flow.arriving(age_ms, interval_ms);
     arriving.is_some_and(|arriving| flow.before > arriving.max(LAG_MIN))
@@ -473,8 +430,6 @@ fn has_uncommitted_records(pair: &GroupPair<'_>, topic: &Arc<str>) -> bool {
         let is_of_topic = matches!(&new.partition, Some((name, _)) if name == topic);
         is_of_topic
             && new.committed.is_none()
-            && new
-                .end
-                .is_some_and(|end| old.end.is_none_or(|former| end > former))
+            && new.end.is_some_and(|end| old.end.is_none_or(|former| end > former))
     })
 }

@@ -26,9 +26,7 @@ pub fn problems(
             true => Standing::Worse,
             false => Standing::Changed,
         };
-        let open = cause
-            .differences()
-            .filter(|one| !ignore.exempt(&one.subject()));
+        let open = cause.differences().filter(|one| !ignore.exempt(&one.subject()));
         let open = Cause::all(open.cloned().collect());
         problems.extend(open.map(|cause| problem(&cause, status)));
     }
@@ -36,10 +34,7 @@ pub fn problems(
 }
 
 fn problem(cause: &Cause, standing: Standing) -> Problem {
-    let (kind, all) = (
-        cause.first.kind(),
-        Vec::from_iter(cause.differences().cloned()),
-    );
+    let (kind, all) = (cause.first.kind(), Vec::from_iter(cause.differences().cloned()));
     let mut problem =
         Problem::of(kind, standing, cause.message()).repaired_by(kind.step_templates());
     problem.headline = Some(keys::WORSE_SETTING.into());
@@ -47,11 +42,7 @@ fn problem(cause: &Cause, standing: Standing) -> Problem {
     if all.len() <= TOPICS_NAMED_MAX {
         problem = problem.about(all.iter().map(Difference::subject));
     }
-    problem.detailed(if cause.first.is_setting() {
-        Detail::Settings(all)
-    } else {
-        Detail::None
-    })
+    problem.detailed(if cause.first.is_setting() { Detail::Settings(all) } else { Detail::None })
 }
 
 /// Whether the setting makes Kafka delete records sooner in a topic in which a group has a backlog.
@@ -67,27 +58,17 @@ pub fn threatens_backlog(cause: &Cause, tables: [&Tables; 2]) -> bool {
     let mut groups = tables.into_iter().flat_map(|tables| tables.groups.values());
     groups.any(|group| {
         // A running group reads a few records long before they expire.
-        let least = if group.is_stopped() {
-            MARKER_LAG + 1
-        } else {
-            LAG_MIN
-        };
+        let least = if group.is_stopped() { MARKER_LAG + 1 } else { LAG_MIN };
         let mut behind = group.offsets.iter().filter(|row| row.lag >= Some(least));
-        behind.any(|row| {
-            row.partition
-                .as_ref()
-                .is_some_and(|(topic, _)| topics.contains(&**topic))
-        })
+        behind.any(|row| row.partition.as_ref().is_some_and(|(topic, _)| topics.contains(&**topic)))
     })
 }
 
 /// Whether the setting has changed in one of these topics.
 pub fn is_of_any(cause: &Cause, topics: &BTreeSet<&str>) -> bool {
-    cause.differences().any(|one| {
-        one.subject()
-            .get(Field::Topic)
-            .is_some_and(|name| topics.contains(name))
-    })
+    cause
+        .differences()
+        .any(|one| one.subject().get(Field::Topic).is_some_and(|name| topics.contains(name)))
 }
 
 /// Whether the next step would spread the setting. This is a guess, for snapshots that lack the brokers' own settings.
@@ -95,10 +76,7 @@ pub fn is_of_any(cause: &Cause, topics: &BTreeSet<&str>) -> bool {
 /// Kafka describes a topic with the defaults of the broker that answers. So a default has changed if most topics show that, or if
 /// `__consumer_offsets` shows it with another topic, because an application's team does not configure that one.
 pub fn is_of_broker(cause: &Cause, [old, new]: [&Extras; 2]) -> bool {
-    let topics = old
-        .topics
-        .keys()
-        .filter(|name| new.topics.contains_key(*name));
+    let topics = old.topics.keys().filter(|name| new.topics.contains_key(*name));
     let changed = cause.differences().count();
     let is_of_offsets = |one: &Difference| one.subject().get(Field::Topic) == Some(OFFSETS_TOPIC);
     changed > 1 && (2 * changed > topics.count() + 1 || cause.differences().any(is_of_offsets))

@@ -30,10 +30,8 @@ fn compare(mut problem: Problem, old: &BTreeSet<Subject>) -> Problem {
         if problem.kind.is_outage() {
             // An `--ignore` entry that names no partition would exempt only the partitions that were already failing.
             let confined = BTreeSet::from_iter(entries(old));
-            for subject in problem
-                .subjects_mut()
-                .iter_mut()
-                .filter(|one| confined.contains(&one.entry()))
+            for subject in
+                problem.subjects_mut().iter_mut().filter(|one| confined.contains(&one.entry()))
             {
                 *subject = subject.clone().naming_partition();
             }
@@ -44,19 +42,16 @@ fn compare(mut problem: Problem, old: &BTreeSet<Subject>) -> Problem {
 
 /// What the findings are about that do not hold a restart. Some show only now and then, as while a transaction is open.
 pub fn lasting_subjects(problems: &[Problem]) -> impl Iterator<Item = Subject> {
-    let findings = problems
-        .iter()
-        .filter(|problem| problem.is_finding && !problem.holds_restart());
+    let findings = problems.iter().filter(|problem| problem.is_finding && !problem.holds_restart());
     findings.flat_map(Problem::subjects)
 }
 
 /// A finding is no harm of the step if a snapshot from before the first has shown it.
 pub fn mark_known(findings: &mut [Problem], former: &BTreeSet<Subject>) {
-    for problem in findings.iter_mut().filter(|one| {
-        one.subjects()
-            .iter()
-            .all(|subject| former.contains(subject))
-    }) {
+    for problem in findings
+        .iter_mut()
+        .filter(|one| one.subjects().iter().all(|subject| former.contains(subject)))
+    {
         problem.standing = Standing::Known;
     }
 }
@@ -83,9 +78,7 @@ pub fn of_volumes(volumes: [&Volume; 2], old: &[Problem], new: Vec<Problem>) -> 
     let [former, epoch] = volumes.map(|volume| Some(volume.accepted()?.controller_epoch));
     let lasts = |one: &&Problem| former == epoch || one.kind != registry::BROKER_WITHOUT_HEARTBEATS;
     let old = BTreeSet::from_iter(old.iter().filter(lasts).flat_map(Problem::subjects));
-    let new = new
-        .into_iter()
-        .filter(|one| one.kind.severity != Severity::Info);
+    let new = new.into_iter().filter(|one| one.kind.severity != Severity::Info);
     let mut problems = Vec::from_iter(new.map(|finding| compare(finding, &old)));
     problems.retain(|problem| problem.standing == Standing::Known || !problem.is_about_activity());
     // The gate names the damage of a snapshot. A finding may be new only because that snapshot lacks a file.
@@ -113,13 +106,9 @@ pub fn of_volumes(volumes: [&Volume; 2], old: &[Problem], new: Vec<Problem>) -> 
 pub fn drop_offsets_of(topics: &BTreeSet<Arc<str>>, findings: &mut Vec<Problem>) {
     findings.retain_mut(|problem| {
         if problem.kind == registry::OFFSET_OF_UNKNOWN_PARTITION {
-            let has_vanished = |one: &Subject| {
-                one.get(Field::Topic)
-                    .is_some_and(|name| topics.contains(name))
-            };
-            problem
-                .subjects_mut()
-                .retain(|subject| !has_vanished(subject));
+            let has_vanished =
+                |one: &Subject| one.get(Field::Topic).is_some_and(|name| topics.contains(name));
+            problem.subjects_mut().retain(|subject| !has_vanished(subject));
         }
         !problem.subjects().is_empty()
     });
@@ -168,17 +157,11 @@ pub fn of_tables(
             if kind == registry::OFFSETS_UNDER_REPLICATED
                 || kind.is_like(registry::COORDINATORS_SKEWED)
             {
-                problem
-                    .subjects_mut()
-                    .retain(|subject| !is_explained(subject));
+                problem.subjects_mut().retain(|subject| !is_explained(subject));
             }
             // With an earlier snapshot, the progress of any group shows whether its rebalance does harm.
-            if [
-                registry::IDLE_MEMBERS,
-                registry::REASSIGNMENT_RUNNING,
-                registry::DANGEROUS_SETTING,
-            ]
-            .contains(&kind)
+            if [registry::IDLE_MEMBERS, registry::REASSIGNMENT_RUNNING, registry::DANGEROUS_SETTING]
+                .contains(&kind)
                 || kind == registry::GROUP_REBALANCING && facts.earlier.is_some()
                 || kind.is_like(registry::COORDINATORS_SKEWED) && has_preferred_leaders(after)
             {
@@ -195,19 +178,14 @@ pub fn of_tables(
 /// Whether a preferred election would change nothing.
 fn has_preferred_leaders(tables: &Tables) -> bool {
     tables.partitions().iter().all(|row| {
-        row.replicas
-            .first()
-            .is_none_or(|id| row.leader == Some(*id) || !row.isr.contains(id))
+        row.replicas.first().is_none_or(|id| row.leader == Some(*id) || !row.isr.contains(id))
     })
 }
 
 /// The subjects of a finding, and those of the milder ones that it hides.
 fn implied(finding: &Problem) -> Vec<Subject> {
     let mut subjects = finding.subjects();
-    let hidden = match OF_REPLICAS
-        .iter()
-        .position(|kind| kind.is_like(finding.kind))
-    {
+    let hidden = match OF_REPLICAS.iter().position(|kind| kind.is_like(finding.kind)) {
         Some(at) => OF_REPLICAS.get(at..).unwrap_or_default(),
         None if finding.kind == registry::PARTITION_OFFLINE => {
             &[registry::BELOW_MIN_ISR, registry::TOO_FEW_REPLICAS]

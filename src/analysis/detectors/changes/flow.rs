@@ -95,11 +95,8 @@ type Places = BTreeSet<(Arc<str>, u32)>;
 impl Series<'_> {
     /// The records since the step can hide a stop that began late, so the graver of the two periods counts.
     pub fn stopped_partitions(&self) -> Vec<Problem> {
-        let periods = self
-            .recent
-            .iter()
-            .chain([&self.before])
-            .map(|start| stopped(&self.advances(start)));
+        let periods =
+            self.recent.iter().chain([&self.before]).map(|start| stopped(&self.advances(start)));
         let gravest = periods
             .filter(|found| !found.is_empty())
             .rev()
@@ -107,18 +104,13 @@ impl Series<'_> {
         let problem = |((standing, leader), partitions): ((_, Option<String>), Places)| {
             let names = partitions.iter().map(|(topic, index)| (&**topic, *index));
             let stopped = BTreeSet::from_iter(names.clone());
-            let readers = self
-                .after
-                .readers(|topic, index| stopped.contains(&(topic, index)));
+            let readers = self.after.readers(|topic, index| stopped.contains(&(topic, index)));
             let readers = listed_groups(&readers)
                 .map(|ids| Message::new(keys::WORSE_READERS).with("items", ids));
-            let problem = Problem::of(
-                registry::PARTITION_STOPPED,
-                standing,
-                keys::WORSE_STANDSTILL_REASON,
-            )
-            .with("count", u32_of(partitions.len()))
-            .with("items", listed_partitions(names));
+            let problem =
+                Problem::of(registry::PARTITION_STOPPED, standing, keys::WORSE_STANDSTILL_REASON)
+                    .with("count", u32_of(partitions.len()))
+                    .with("items", listed_partitions(names));
             match leader {
                 Some(id) => problem
                     .with_broker(&id)
@@ -140,10 +132,7 @@ impl Series<'_> {
         let all: usize = busy.iter().map(|one| one.partitions).sum();
         let below = |share| {
             let slow = Vec::from_iter(busy.iter().filter(|one| one.is_below(share)));
-            let expected = slow
-                .iter()
-                .map(|one| one.expected)
-                .fold(0, u64::saturating_add);
+            let expected = slow.iter().map(|one| one.expected).fold(0, u64::saturating_add);
             let partitions: usize = slow.iter().map(|one| one.partitions).sum();
             let is_most = 2 * partitions > all && slow.len() >= busy.len().min(2);
             (expected >= LAG_MIN).then(|| (listed(slow.iter().map(|one| one.topic)), is_most))
@@ -153,11 +142,7 @@ impl Series<'_> {
         let has_lost_most = sum(|one| one.now) < sum(|one| one.expected) / 2;
         let collapsed = |key, topics: String| {
             let problem = Problem::of(registry::WRITES_COLLAPSED, Standing::Unknown, key);
-            Some(
-                problem
-                    .with("items", topics)
-                    .headed(keys::WORSE_WRITES_COLLAPSED),
-            )
+            Some(problem.with("items", topics).headed(keys::WORSE_WRITES_COLLAPSED))
         };
         match (below([1, DROP]), below([2, 3])) {
             (Some((topics, true)), _) => collapsed(keys::WORSE_WRITES, topics),
@@ -165,11 +150,9 @@ impl Series<'_> {
             (Some((topics, false)), _) => {
                 change(registry::WRITES_STOPPED, keys::WORSE_WRITES, Some(topics))
             }
-            (None, Some((topics, true))) => change(
-                registry::WRITES_STOPPED,
-                keys::WORSE_FEWER_WRITES,
-                Some(topics),
-            ),
+            (None, Some((topics, true))) => {
+                change(registry::WRITES_STOPPED, keys::WORSE_FEWER_WRITES, Some(topics))
+            }
             _ => None,
         }
     }
@@ -178,9 +161,7 @@ impl Series<'_> {
     pub fn stopped_topics(&self) -> BTreeSet<&str> {
         let topics = self.advances(self.recent.as_ref().unwrap_or(&self.before));
         let all = topics.iter().filter_map(|own| Writes::of(own));
-        all.filter(|one| one.is_below([1, DROP]))
-            .map(|one| one.topic)
-            .collect()
+        all.filter(|one| one.is_below([1, DROP])).map(|one| one.topic).collect()
     }
 
     /// The partitions of each topic, from `start` to the last snapshot.
@@ -192,32 +173,18 @@ impl Series<'_> {
             .zip(self.after.ms_since(start));
         let advance = |topic, index, last| {
             let former = self.earlier.as_ref().and_then(|earlier| {
-                self.before
-                    .get(topic, index)?
-                    .checked_sub(earlier.get(topic, index)?)
+                self.before.get(topic, index)?.checked_sub(earlier.get(topic, index)?)
             });
             let former = former.unwrap_or(0);
             let at_pace = times_ms
                 .and_then(|(former_ms, ms)| former.saturating_mul(ms).checked_div(former_ms));
-            let now = self
-                .after
-                .get(topic, index)?
-                .checked_sub(start.get(topic, index)?)?;
-            Some(Advance {
-                topic,
-                index,
-                last,
-                former,
-                at_pace,
-                now,
-            })
+            let now = self.after.get(topic, index)?.checked_sub(start.get(topic, index)?)?;
+            Some(Advance { topic, index, last, former, at_pace, now })
         };
         let topics = self.after.topics.iter();
         topics
             .map(|(topic, own)| {
-                own.iter()
-                    .filter_map(|(index, last)| advance(*topic, *index, last))
-                    .collect()
+                own.iter().filter_map(|(index, last)| advance(*topic, *index, last)).collect()
             })
             .collect()
     }
@@ -245,15 +212,9 @@ fn stopped(topics: &[Vec<Advance<'_>>]) -> Stopped {
         .fold(0, u64::saturating_add);
     let mut found = Stopped::new();
     for (leader, stops) in grouped(stops) {
-        let proven = Vec::from_iter(
-            stops
-                .iter()
-                .filter(|stop| stop.advance.last.readers != Some(1)),
-        );
-        let expected = proven
-            .iter()
-            .map(|stop| stop.expected)
-            .fold(0, u64::saturating_add);
+        let proven =
+            Vec::from_iter(stops.iter().filter(|stop| stop.advance.last.readers != Some(1)));
+        let expected = proven.iter().map(|stop| stop.expected).fold(0, u64::saturating_add);
         let leader =
             leader.filter(|id| !serving.contains(id) && proven.iter().any(|stop| stop.is_steady));
         let of_leader = leader.map(|_| match &*proven {
@@ -309,31 +270,19 @@ impl Siblings {
             former: sorted(|one| one.former),
             now: sorted(|one| one.now),
             usual_offset: middle(&sorted(|one| one.last.offset)),
-            fastest: moving
-                .iter()
-                .map(|(then, since)| (*then, *since))
-                .max_by_key(rise),
+            fastest: moving.iter().map(|(then, since)| (*then, *since)).max_by_key(rise),
             moving,
         }
     }
 
     fn stop<'a>(&self, advance: Advance<'a>) -> Option<Stop<'a>> {
-        let Advance {
-            former,
-            at_pace,
-            now,
-            ..
-        } = advance;
+        let Advance { former, at_pace, now, .. } = advance;
         let is_still = |expected: &u64| *expected >= NAMED_MIN && now <= expected / DROP;
         if former == 0 {
             let expected = Some(middle(&self.now)).filter(is_still)?;
             let is_steady =
                 is_usual(&self.now, expected) && advance.last.offset >= self.usual_offset / 2;
-            return is_steady.then_some(Stop {
-                advance,
-                expected,
-                is_steady,
-            });
+            return is_steady.then_some(Stop { advance, expected, is_steady });
         }
         if at_pace.is_some_and(|count| !is_still(&count)) {
             return None;
@@ -342,19 +291,14 @@ impl Siblings {
         let predicted = |(then, since): (u64, u64)| {
             (former.saturating_mul(since) / then).min(at_pace.unwrap_or(u64::MAX))
         };
-        let peers = self
-            .moving
-            .range(former - former / STEP..=former.saturating_add(former / STEP));
+        let peers =
+            self.moving.range(former - former / STEP..=former.saturating_add(former / STEP));
         let of_peers = peers
             .map(|(then, since)| predicted((*then, *since)))
             .max()
             .filter(|count| is_still(count) && at_pace.is_some() && is_usual(&self.former, former));
         let expected = of_peers.or_else(|| self.fastest.map(predicted).filter(is_still))?;
-        Some(Stop {
-            advance,
-            expected,
-            is_steady: of_peers.is_some(),
-        })
+        Some(Stop { advance, expected, is_steady: of_peers.is_some() })
     }
 }
 
@@ -381,17 +325,9 @@ mod tests {
             readers: None,
         };
         let positions = Vec::from_iter(advances.iter().map(position));
-        let all = (0..)
-            .zip(advances)
-            .zip(&positions)
-            .map(|((index, &(_, former, now)), last)| Advance {
-                topic: "t",
-                index,
-                last,
-                former,
-                at_pace: Some(former),
-                now,
-            });
+        let all = (0..).zip(advances).zip(&positions).map(|((index, &(_, former, now)), last)| {
+            Advance { topic: "t", index, last, former, at_pace: Some(former), now }
+        });
         stopped(&[all.collect()]).into_keys().next()
     }
 
@@ -399,29 +335,17 @@ mod tests {
     fn only_a_steady_partition_that_stops_beside_another_fails() {
         let standing = |advances: &[(u64, u64)]| {
             Some(
-                status(&Vec::from_iter(
-                    advances.iter().map(|&(former, now)| ("1", former, now)),
-                ))?
-                .0,
+                status(&Vec::from_iter(advances.iter().map(|&(former, now)| ("1", former, now))))?
+                    .0,
             )
         };
         assert_eq!(standing(&[(100, 5), (102, 99)]), Some(Standing::Worse));
         assert_eq!(standing(&[(100, 0), (40, 160)]), Some(Standing::Changed));
         assert_eq!(standing(&[(15, 0), (15, 17)]), Some(Standing::Changed));
-        assert_eq!(
-            standing(&[(30, 0), (30, 2), (30, 30)]),
-            Some(Standing::Worse)
-        );
+        assert_eq!(standing(&[(30, 0), (30, 2), (30, 30)]), Some(Standing::Worse));
         // Two batches of one size have happened to go to these two partitions.
-        assert_eq!(
-            standing(&[(100, 0), (100, 100), (0, 100), (0, 0)]),
-            Some(Standing::Changed)
-        );
-        for harmless in [
-            [(100, 0), (100, 0)],
-            [(100, 100), (100, 9_000)],
-            [(3, 0), (3, 4)],
-        ] {
+        assert_eq!(standing(&[(100, 0), (100, 100), (0, 100), (0, 0)]), Some(Standing::Changed));
+        for harmless in [[(100, 0), (100, 0)], [(100, 100), (100, 9_000)], [(3, 0), (3, 4)]] {
             assert_eq!(standing(&harmless), None, "{harmless:?}");
         }
     }
@@ -431,14 +355,8 @@ mod tests {
         let of_leader = |standing| Some((standing, Some("3".into())));
         let others = [("1", 30, 30), ("2", 30, 30), ("2", 30, 31)];
         let with = |own: &[_]| status(&[own, &others].concat());
-        assert_eq!(
-            with(&[("3", 30, 0), ("3", 30, 0)]),
-            of_leader(Standing::Worse)
-        );
-        assert_eq!(
-            with(&[("3", 0, 0), ("3", 0, 0)]),
-            of_leader(Standing::Worse)
-        );
+        assert_eq!(with(&[("3", 30, 0), ("3", 30, 0)]), of_leader(Standing::Worse));
+        assert_eq!(with(&[("3", 0, 0), ("3", 0, 0)]), of_leader(Standing::Worse));
         assert_eq!(with(&[("3", 0, 0)]), of_leader(Standing::Changed));
         // A key without records is no outage while its leader serves others.
         assert_eq!(with(&[("3", 0, 0), ("3", 30, 30)]), None);

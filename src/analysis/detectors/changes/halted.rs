@@ -41,28 +41,19 @@ impl Halted {
         let pairs = BTreeSet::from_iter(places.iter().map(|(group, topic, _)| (group, topic)));
         let partitions =
             BTreeSet::from_iter(places.iter().map(|(_, topic, index)| (&**topic, *index)));
-        let mut problem = Problem::of(
-            registry::CONSUMPTION_STOPPED,
-            Standing::Worse,
-            keys::WORSE_HALTED_REASON,
-        )
-        .with(
-            "rest",
-            vec![groups_phrase(BTreeSet::from_iter(
-                pairs.iter().map(|(group, _)| group),
-            ))],
-        )
-        .with("items", listed_partitions(partitions))
-        .with("time", vec![duration::approximate(ms - ms % 1_000)])
-        .headed(keys::WORSE_HALTED)
-        .followed_by(
-            broker.map(|id| Message::new(keys::WORSE_HALTED_LEADER).with("broker", id.to_string())),
-        )
-        .about(
-            pairs
-                .into_iter()
-                .map(|(group, topic)| subject(group, topic)),
-        );
+        let mut problem =
+            Problem::of(registry::CONSUMPTION_STOPPED, Standing::Worse, keys::WORSE_HALTED_REASON)
+                .with(
+                    "rest",
+                    vec![groups_phrase(BTreeSet::from_iter(pairs.iter().map(|(group, _)| group)))],
+                )
+                .with("items", listed_partitions(partitions))
+                .with("time", vec![duration::approximate(ms - ms % 1_000)])
+                .headed(keys::WORSE_HALTED)
+                .followed_by(broker.map(|id| {
+                    Message::new(keys::WORSE_HALTED_LEADER).with("broker", id.to_string())
+                }))
+                .about(pairs.into_iter().map(|(group, topic)| subject(group, topic)));
         problem.repair = broker.map(|id| vec![Remedy::CheckListener(id).step()]);
         Some(problem.detailed(Detail::Halted))
     }
@@ -75,16 +66,10 @@ fn subject(group: &str, topic: &str) -> Subject {
 /// An aborted transaction can leave records for good, so a lag that does not grow counts only if the leader explains it,
 /// or if it is large and the whole group stands still.
 pub fn in_tables<'c>(pairs: &[GroupPair<'c>], replicas: &Replicas) -> Option<Problem> {
-    let leaders = BTreeMap::from_iter(
-        replicas
-            .partitions
-            .iter()
-            .map(|one| (one.place(), one.row.leader)),
-    );
+    let leaders =
+        BTreeMap::from_iter(replicas.partitions.iter().map(|one| (one.place(), one.row.leader)));
     let leader = |change: &Change<'c>| *leaders.get(&(&**change.topic, change.partition))?;
-    let pairs = pairs
-        .iter()
-        .filter(|pair| pair.interval_ms.is_some_and(|ms| ms >= COMMIT_MS_MAX));
+    let pairs = pairs.iter().filter(|pair| pair.interval_ms.is_some_and(|ms| ms >= COMMIT_MS_MAX));
     let ms = pairs.clone().filter_map(|pair| pair.interval_ms).min()?;
     let changes = pairs.flat_map(|pair| pair.changes.iter().map(|change| (pair.id, change)));
     let serving = BTreeSet::from_iter(
@@ -112,10 +97,7 @@ pub fn in_tables<'c>(pairs: &[GroupPair<'c>], replicas: &Replicas) -> Option<Pro
     }));
     let mut by_leader = BTreeMap::<_, BTreeSet<_>>::new();
     for (_, change) in &waiting {
-        by_leader
-            .entry(leader(change))
-            .or_default()
-            .insert((change.topic, change.partition));
+        by_leader.entry(leader(change)).or_default().insert((change.topic, change.partition));
     }
     let is_silent = |id: &u32| !serving.is_empty() && !serving.contains(id);
     let broker = by_leader
@@ -130,16 +112,10 @@ pub fn in_tables<'c>(pairs: &[GroupPair<'c>], replicas: &Replicas) -> Option<Pro
         }
         None => change.after >= LAG_MIN && !committing.contains(id),
     });
-    let places = waiting
-        .iter()
-        .map(|(id, change)| ((*id).into(), change.topic.clone(), change.partition));
+    let places =
+        waiting.iter().map(|(id, change)| ((*id).into(), change.topic.clone(), change.partition));
 
-    Halted {
-        places: places.collect(),
-        broker,
-        ms,
-    }
-    .problem()
+    Halted { places: places.collect(), broker, ms }.problem()
 }
 
 /// A volume shows no lag, but another group's offset proves that records wait. A group runs if it advances in the same topic.
@@ -148,10 +124,7 @@ pub fn in_volumes(
     [first, last]: [&Positions<'_>; 2],
     ignore: &mut Ignore,
 ) -> Option<Problem> {
-    let mut halted = Halted {
-        ms: last.ms_since(first)?,
-        ..Halted::default()
-    };
+    let mut halted = Halted { ms: last.ms_since(first)?, ..Halted::default() };
     for file in &after.groups {
         let files = [before.file_of(&file.group_id), Some(file)].map(|file| file?.content.loaded());
         let [Some(old), Some(new)] = files else {
@@ -164,10 +137,7 @@ pub fn in_volumes(
             Some((topic, index, *former.get(&(topic, index))?, offset))
         }));
         let running = BTreeSet::from_iter(
-            pairs
-                .iter()
-                .filter(|(.., old, new)| old < new)
-                .map(|(topic, ..)| *topic),
+            pairs.iter().filter(|(.., old, new)| old < new).map(|(topic, ..)| *topic),
         );
         for (topic, index, old, new) in pairs {
             let lag = |positions: &Positions<'_>| {
@@ -180,9 +150,7 @@ pub fn in_volumes(
                 && lag(last) >= lag(first) + LAG_MIN
                 && !ignore.exempt(&subject(&file.group_id, topic))
             {
-                halted
-                    .places
-                    .insert((file.group_id.as_str().into(), topic.into(), index));
+                halted.places.insert((file.group_id.as_str().into(), topic.into(), index));
             }
         }
     }

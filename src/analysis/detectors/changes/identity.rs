@@ -19,10 +19,7 @@ use crate::wording::{listed, listed_groups, unreachable_broker};
 use crate::{keys, registry};
 
 /// Their defaults are the version of the broker.
-const OF_VERSION: [&str; 2] = [
-    "inter.broker.protocol.version",
-    "log.message.format.version",
-];
+const OF_VERSION: [&str; 2] = ["inter.broker.protocol.version", "log.message.format.version"];
 
 /// A release of Kafka adds or removes at least this many settings, and a person seldom does.
 const UPGRADE_SETTINGS_MIN: usize = 5;
@@ -42,10 +39,7 @@ pub fn of_kafka(old: &FormerSettings<'_>, extras: &Extras, replicas: &Replicas) 
     let (new, running) = (extras.broker_settings.as_ref(), &replicas.running);
     let (mut changed, mut others, mut unread) = (Vec::new(), BTreeSet::new(), Vec::new());
     for (id, former) in old.iter().filter(|(id, _)| running.contains(id)) {
-        let Some(own) = new
-            .and_then(|all| all.get(id))
-            .filter(|own| !own.is_empty())
-        else {
+        let Some(own) = new.and_then(|all| all.get(id)).filter(|own| !own.is_empty()) else {
             unread.push(*id);
             continue;
         };
@@ -61,22 +55,13 @@ pub fn of_kafka(old: &FormerSettings<'_>, extras: &Extras, replicas: &Replicas) 
     }
     // An answer has the steps of the first problem.
     changed.sort_by_key(|((.., cuts), _)| !cuts);
-    let changed = grouped(changed)
-        .into_iter()
-        .map(|((name, [was, value], cuts), brokers)| {
-            let [old_ports, ports] = [was, value].map(|text| without_node_addresses(name, text));
-            let is_taken = is_taken(name, [was, value], extras);
-            let has_moved = old_ports != was && ports != value && !is_taken;
-            let standing = if has_moved && old_ports == ports {
-                Standing::Changed
-            } else {
-                Standing::Worse
-            };
-            Problem::of(
-                registry::SETTING_CHANGED,
-                standing,
-                keys::WORSE_BROKER_SETTING_REASON,
-            )
+    let changed = grouped(changed).into_iter().map(|((name, [was, value], cuts), brokers)| {
+        let [old_ports, ports] = [was, value].map(|text| without_node_addresses(name, text));
+        let is_taken = is_taken(name, [was, value], extras);
+        let has_moved = old_ports != was && ports != value && !is_taken;
+        let standing =
+            if has_moved && old_ports == ports { Standing::Changed } else { Standing::Worse };
+        Problem::of(registry::SETTING_CHANGED, standing, keys::WORSE_BROKER_SETTING_REASON)
             .with("field", &**name)
             .with("before", was)
             .with("after", value)
@@ -85,22 +70,14 @@ pub fn of_kafka(old: &FormerSettings<'_>, extras: &Extras, replicas: &Replicas) 
             .headed(keys::WORSE_BROKER_SETTING)
             .followed_by(cuts.then(|| keys::WORSE_REPLICAS_CUT.into()))
             .followed_by((has_moved && old_ports != ports).then(|| keys::WORSE_KEEP_ADDRESS.into()))
-            .detailed(if cuts {
-                Detail::CutReplicas
-            } else {
-                Detail::None
-            })
+            .detailed(if cuts { Detail::CutReplicas } else { Detail::None })
             .named(name)
             .about_each(Field::Setting, [&**name])
             .repaired_by(reset(brokers, cuts, replicas))
-        });
+    });
     changed
         .chain(unanswered(unread, extras, replicas))
-        .chain(change(
-            registry::VERSION_CHANGED,
-            keys::WORSE_OTHER_SETTINGS,
-            Some(listed(others)),
-        ))
+        .chain(change(registry::VERSION_CHANGED, keys::WORSE_OTHER_SETTINGS, Some(listed(others))))
         .collect()
 }
 
@@ -108,15 +85,8 @@ pub fn of_kafka(old: &FormerSettings<'_>, extras: &Extras, replicas: &Replicas) 
 fn is_taken(name: &str, [was, value]: [&str; 2], extras: &Extras) -> bool {
     let brokers = extras.broker_settings.iter().flatten();
     let all = Vec::from_iter(brokers.filter_map(|(_, own)| own.get(name)));
-    let mut new = value
-        .split(',')
-        .filter(|item| !was.split(',').any(|old| old == *item));
-    new.any(|item| {
-        all.iter()
-            .filter(|own| own.split(',').any(|other| other == item))
-            .count()
-            > 1
-    })
+    let mut new = value.split(',').filter(|item| !was.split(',').any(|old| old == *item));
+    new.any(|item| all.iter().filter(|own| own.split(',').any(|other| other == item)).count() > 1)
 }
 
 /// The steps that put a setting back on these brokers.
@@ -137,16 +107,8 @@ fn reset(mut brokers: Vec<u32>, cuts: bool, replicas: &Replicas) -> Vec<Step> {
 fn unanswered(mut ids: Vec<u32>, extras: &Extras, replicas: &Replicas) -> Option<Problem> {
     let unreachable = (extras.unreachable.iter()).filter(|(id, _)| replicas.running.contains(id));
     // The tool does not get to the brokers after one that does not answer.
-    let was_asked = |id: &&u32| {
-        extras
-            .broker_settings
-            .iter()
-            .any(|all| all.contains_key(id))
-    };
-    let silent = ids
-        .iter()
-        .filter(was_asked)
-        .chain(unreachable.clone().map(|(id, _)| id));
+    let was_asked = |id: &&u32| extras.broker_settings.iter().any(|all| all.contains_key(id));
+    let silent = ids.iter().filter(was_asked).chain(unreachable.clone().map(|(id, _)| id));
     let silent = Vec::from_iter(BTreeSet::from_iter(silent.copied()));
     let kind = registry::SETTINGS_UNREAD;
     let problem = if silent.is_empty() {
@@ -189,10 +151,7 @@ fn of_version<'n>(changed: &BTreeSet<&'n String>, sides: [&Settings; 2]) -> BTre
 /// The changed images. One version that the user has named for both sides does not show whether they are an upgrade.
 pub fn of_kaas([old, new]: [&Extras; 2], after: &Volume) -> impl Iterator<Item = Problem> {
     let pods = new.pods.iter().flatten().filter_map(|(id, pod)| {
-        let versions = (
-            old.pods.as_ref()?.get(id)?.version.as_ref()?,
-            pod.version.as_ref()?,
-        );
+        let versions = (old.pods.as_ref()?.get(id)?.version.as_ref()?, pod.version.as_ref()?);
         (versions.0 != versions.1).then_some((versions, id))
     });
     let images = grouped(pods);
@@ -208,14 +167,10 @@ pub fn of_kaas([old, new]: [&Extras; 2], after: &Volume) -> impl Iterator<Item =
             .about_each(Field::Group, ids)
     });
     let changed = images.into_iter().map(|((was, version), ids)| {
-        Problem::of(
-            registry::VERSION_CHANGED,
-            Standing::Changed,
-            keys::WORSE_IMAGE,
-        )
-        .with("items", listed(ids))
-        .with("before", &**was)
-        .with("after", &**version)
+        Problem::of(registry::VERSION_CHANGED, Standing::Changed, keys::WORSE_IMAGE)
+            .with("items", listed(ids))
+            .with("before", &**was)
+            .with("after", &**version)
     });
     changed.chain(hidden)
 }

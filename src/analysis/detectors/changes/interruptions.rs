@@ -28,27 +28,17 @@ pub fn problems(
     restarted: impl Iterator<Item = u32>,
 ) -> Vec<Problem> {
     let (mut interruptions, [_, extras]) = (facts.interruptions.clone(), facts.extras);
-    interruptions
-        .restarted
-        .extend(restarted.map(|id| id.to_string()));
+    interruptions.restarted.extend(restarted.map(|id| id.to_string()));
     let former = BTreeMap::from_iter(first.partitions.iter().map(|one| (one.place(), one)));
-    let pairs = last
-        .partitions
-        .iter()
-        .filter_map(|one| Some([*former.get(&one.place())?, one]));
+    let pairs = last.partitions.iter().filter_map(|one| Some([*former.get(&one.place())?, one]));
     interruptions.add_elections(&Vec::from_iter(pairs));
     // A comparison does not know whether the step was meant to restart that broker once more.
     if let Some(earlier) = facts
         .earlier
         .filter(|one| !facts.is_guarded && one.extras.has_all_topics && extras.has_all_topics)
     {
-        let oldest = earlier
-            .tables()
-            .map(|tables| Replicas::of(tables, earlier.extras));
-        oldest
-            .iter()
-            .chain([first, last])
-            .for_each(|replicas| interruptions.add_leaders(replicas));
+        let oldest = earlier.tables().map(|tables| Replicas::of(tables, earlier.extras));
+        oldest.iter().chain([first, last]).for_each(|replicas| interruptions.add_leaders(replicas));
     }
     let deposed = interruptions
         .deposed
@@ -56,11 +46,7 @@ pub fn problems(
         .map(u32::to_string)
         .filter(|id| interruptions.stops.get(id) < Some(&2))
         .map(|id| {
-            let standing = if facts.is_guarded {
-                Standing::Worse
-            } else {
-                Standing::Unknown
-            };
+            let standing = if facts.is_guarded { Standing::Worse } else { Standing::Unknown };
             Problem::of(registry::RESTARTED_AGAIN, standing, keys::WORSE_DEPOSED)
                 .with_broker(&id)
                 .headed(keys::WORSE_RESTARTED)
@@ -68,25 +54,16 @@ pub fn problems(
         });
     let has_proof =
         !interruptions.deposed.is_empty() || interruptions.stops.values().any(|count| *count > 1);
-    let relapsed = interruptions
-        .unexplained_relapses()
-        .filter(|_| !has_proof)
-        .map(|count| {
-            let ids = listed(&interruptions.restarted);
-            let problem = Problem::of(
-                registry::RESTARTED_AGAIN,
-                Standing::Unknown,
-                keys::WORSE_RELAPSED_REASON,
-            );
-            problem
-                .with("items", ids)
-                .with("count", u64_of(count))
-                .headed(keys::WORSE_RELAPSED)
-                .about_each(
-                    Field::Broker,
-                    interruptions.restarted.iter().map(String::as_str),
-                )
-        });
+    let relapsed = interruptions.unexplained_relapses().filter(|_| !has_proof).map(|count| {
+        let ids = listed(&interruptions.restarted);
+        let problem =
+            Problem::of(registry::RESTARTED_AGAIN, Standing::Unknown, keys::WORSE_RELAPSED_REASON);
+        problem
+            .with("items", ids)
+            .with("count", u64_of(count))
+            .headed(keys::WORSE_RELAPSED)
+            .about_each(Field::Broker, interruptions.restarted.iter().map(String::as_str))
+    });
     let mut ended = BTreeMap::<_, BTreeSet<_>>::new();
     for one in &last.partitions {
         let place = (one.topic.clone(), one.row.index);
@@ -127,16 +104,12 @@ fn interrupted(
     // Producers notice the partitions of their own topics.
     let mut names = Vec::from_iter(partitions.iter().map(|(topic, index)| (&**topic, *index)));
     names.sort_by_key(|(topic, _)| *topic == OFFSETS_TOPIC);
-    let problem = Problem::of(
-        registry::INTERRUPTED,
-        standing,
-        keys::WORSE_INTERRUPTED_REASON,
-    )
-    .with("count", u32_of(partitions.len()))
-    .with("state", <&str>::from(state))
-    .with("items", listed_partitions(names))
-    .headed(keys::WORSE_INTERRUPTED)
-    .about(places(partitions));
+    let problem = Problem::of(registry::INTERRUPTED, standing, keys::WORSE_INTERRUPTED_REASON)
+        .with("count", u32_of(partitions.len()))
+        .with("state", <&str>::from(state))
+        .with("items", listed_partitions(names))
+        .headed(keys::WORSE_INTERRUPTED)
+        .about(places(partitions));
     accepted_as(
         problem,
         if state == State::BelowMinIsr {
@@ -148,13 +121,10 @@ fn interrupted(
 }
 
 fn interrupted_quorum(interruption: Interruption) -> Problem {
-    let problem = Problem::of(
-        registry::INTERRUPTED,
-        status_of(interruption),
-        keys::WORSE_QUORUM_SUSPECTED,
-    )
-    .about_each(Field::Topic, [METADATA_TOPIC])
-    .repaired_by(registry::CONTROLLER_BEHIND.step_templates());
+    let problem =
+        Problem::of(registry::INTERRUPTED, status_of(interruption), keys::WORSE_QUORUM_SUSPECTED)
+            .about_each(Field::Topic, [METADATA_TOPIC])
+            .repaired_by(registry::CONTROLLER_BEHIND.step_templates());
     accepted_as(
         match interruption {
             Interruption::Suspected => problem,
@@ -178,10 +148,8 @@ fn accepted_as(mut problem: Problem, outage: &Kind) -> Problem {
 fn gap(facts: TableFacts<'_>, first: &Replicas, interruptions: &Interruptions) -> Option<Problem> {
     let (gap, [extras, _]) = (facts.gaps.worst()?, facts.extras);
     let is_broker = |id: &&String| id.parse().is_ok_and(|id| first.brokers.contains(&id));
-    let (nodes, brokers) = (
-        interruptions.restarted.len(),
-        interruptions.restarted.iter().filter(is_broker).count(),
-    );
+    let (nodes, brokers) =
+        (interruptions.restarted.len(), interruptions.restarted.iter().filter(is_broker).count());
     let is_too_small =
         first.brokers.len() == 1 || Controllers::of(extras).is_some_and(|all| all.is_too_small());
     // A lost quorum does not block the groups.
@@ -212,11 +180,7 @@ fn gap(facts: TableFacts<'_>, first: &Replicas, interruptions: &Interruptions) -
 }
 
 pub fn down_together(interruptions: &Interruptions) -> Option<Problem> {
-    let problem = Problem::of(
-        registry::DOWN_TOGETHER,
-        Standing::Worse,
-        keys::WORSE_DOWN_TOGETHER,
-    );
+    let problem = Problem::of(registry::DOWN_TOGETHER, Standing::Worse, keys::WORSE_DOWN_TOGETHER);
     Some(
         problem
             .with("items", listed(interruptions.unexplained_brokers()?))
@@ -238,16 +202,12 @@ pub fn restarted_again(
 ) -> impl Iterator<Item = Problem> {
     let repeated = stops.into_iter().filter(|(_, count)| *count > 1);
     repeated.map(move |(id, count)| {
-        Problem::of(
-            registry::RESTARTED_AGAIN,
-            Standing::Worse,
-            keys::WORSE_RESTARTED_REASON,
-        )
-        .with_broker(&id)
-        .with("count", count)
-        .with("which", system.variant())
-        .headed(keys::WORSE_RESTARTED)
-        .named(id)
+        Problem::of(registry::RESTARTED_AGAIN, Standing::Worse, keys::WORSE_RESTARTED_REASON)
+            .with_broker(&id)
+            .with("count", count)
+            .with("which", system.variant())
+            .headed(keys::WORSE_RESTARTED)
+            .named(id)
     })
 }
 

@@ -32,10 +32,7 @@ enum LogDamage {
 
 /// One problem for each kind of damage to a topic, however many groups show it.
 pub fn problems(facts: TableFacts<'_>, replicas: &Replicas) -> impl Iterator<Item = Problem> {
-    let described = replicas
-        .partitions
-        .iter()
-        .filter(|one| one.row.leader.is_none());
+    let described = replicas.partitions.iter().filter(|one| one.row.leader.is_none());
     let described = BTreeSet::from_iter(described.map(|one| (one.topic.clone(), one.row.index)));
     let mut damaged = BTreeMap::<_, BTreeSet<u32>>::new();
     let mut offline = Vec::new();
@@ -69,24 +66,19 @@ pub fn problems(facts: TableFacts<'_>, replicas: &Replicas) -> impl Iterator<Ite
     damaged.into_iter().map(|((damage, topic), partitions)| {
         let (kind, steps) = match damage {
             LogDamage::Recreated => (registry::LOG_TRUNCATED, steps_of(shared::RESEND_RECORDS)),
-            LogDamage::Truncated => (
-                registry::LOG_TRUNCATED,
-                registry::LOG_TRUNCATED.step_templates(),
-            ),
-            LogDamage::Offline => (
-                registry::PARTITION_OFFLINE,
-                vec![Remedy::StartBrokers(Vec::new()).step()],
-            ),
+            LogDamage::Truncated => {
+                (registry::LOG_TRUNCATED, registry::LOG_TRUNCATED.step_templates())
+            }
+            LogDamage::Offline => {
+                (registry::PARTITION_OFFLINE, vec![Remedy::StartBrokers(Vec::new()).step()])
+            }
         };
         Problem::of(kind, Standing::Worse, keys::WORSE_LOG_REASON)
             .with("code", kind.name)
             .with("topic", &*topic)
             .headed(keys::WORSE_LOG)
             .with("which", <&str>::from(damage))
-            .with(
-                "items",
-                listed_partitions(partitions.iter().map(|index| (&*topic, *index))),
-            )
+            .with("items", listed_partitions(partitions.iter().map(|index| (&*topic, *index))))
             .named(&*topic)
             .about_each(Field::Topic, [&topic])
             .detailed(Detail::Log)
@@ -101,31 +93,19 @@ pub fn deleted_records(
     has_reset: bool,
 ) -> impl Iterator<Item = Problem> {
     let [before, _] = facts.judged;
-    let unread = facts
-        .deletions
-        .unread()
-        .filter(|((group, _), ..)| before.groups.contains_key(&**group));
+    let unread =
+        facts.deletions.unread().filter(|((group, _), ..)| before.groups.contains_key(&**group));
     unread.map(move |((group, topic), proof, partitions)| {
-        let standing = if proof == Proof::Old {
-            Standing::Known
-        } else {
-            Standing::Worse
-        };
+        let standing = if proof == Proof::Old { Standing::Known } else { Standing::Worse };
         let key = if proof == Proof::Pace {
             keys::WORSE_BACKLOG_DELETED
         } else {
             keys::WORSE_DELETED_REASON
         };
         let leaders = BTreeSet::from_iter(
-            partitions
-                .keys()
-                .map(|index| new_leader(facts.extras, topic, *index)),
+            partitions.keys().map(|index| new_leader(facts.extras, topic, *index)),
         );
-        let leader = leaders
-            .first()
-            .copied()
-            .flatten()
-            .filter(|_| leaders.len() == 1);
+        let leader = leaders.first().copied().flatten().filter(|_| leaders.len() == 1);
         let cause = leader.map(|id| {
             then(
                 Message::new(keys::WORSE_DELETED_BY).with("broker", id.to_string()),
@@ -136,14 +116,8 @@ pub fn deleted_records(
         let rebuild = of_brokers(shared::REBUILD_IF_CUT, suspect.as_slice(), true, replicas);
         Problem::of(registry::RECORDS_DELETED, standing, key)
             .with("group", &**group)
-            .with(
-                "count",
-                partitions.values().copied().fold(0, u64::saturating_add),
-            )
-            .with(
-                "items",
-                listed_partitions(partitions.keys().map(|index| (&**topic, *index))),
-            )
+            .with("count", partitions.values().copied().fold(0, u64::saturating_add))
+            .with("items", listed_partitions(partitions.keys().map(|index| (&**topic, *index))))
             .headed(keys::WORSE_DELETED)
             .followed_by(cause)
             .repaired_by([steps_of(shared::READ_REST), rebuild].concat())
@@ -154,13 +128,7 @@ pub fn deleted_records(
 /// The leader of a partition, if the first snapshot has another.
 fn new_leader(extras: [&Extras; 2], topic: &str, index: u32) -> Option<u32> {
     let [old, new] = extras.map(|extras| {
-        extras
-            .topics
-            .get(topic)?
-            .partitions
-            .iter()
-            .find(|row| row.index == index)?
-            .leader
+        extras.topics.get(topic)?.partitions.iter().find(|row| row.index == index)?.leader
     });
     new.filter(|_| old.is_some() && old != new)
 }
@@ -171,10 +139,7 @@ pub fn unseen_deletions(facts: TableFacts<'_>) -> Option<Message> {
     let mut rows = before.groups.values().flat_map(|group| &group.offsets);
     rows.any(|row| {
         row.lag >= Some(LAG_MIN)
-            && row
-                .partition
-                .as_ref()
-                .is_some_and(|place| !facts.deletions.covers(place))
+            && row.partition.as_ref().is_some_and(|place| !facts.deletions.covers(place))
     })
     .then(|| keys::WORSE_NO_LOG_STARTS.into())
 }
@@ -184,11 +149,7 @@ pub fn lost_topics(facts: TableFacts<'_>, ignore: &mut Ignore) -> Option<Problem
     let lost = LostTopics::of(facts.whole, facts.extras);
     let (mut names, is_wiped) = (lost.deleted, lost.is_wiped);
     let read = BTreeSet::from_iter(facts.counters.damaged_logs().map(|(topic, _)| topic));
-    names.extend(
-        lost.recreated
-            .into_iter()
-            .filter(|name| is_wiped || !read.contains(name)),
-    );
+    names.extend(lost.recreated.into_iter().filter(|name| is_wiped || !read.contains(name)));
     names.extend(is_wiped.then(|| OFFSETS_TOPIC.into()));
     unless_exempt(names, is_wiped, System::Kafka, ignore)
 }
@@ -202,24 +163,14 @@ pub fn unless_exempt(
 ) -> Option<Problem> {
     let subject = Subject::of(Field::Code, registry::TOPIC_LOST.name);
     names.retain(|name| !ignore.exempt(&subject.clone().with(Field::Topic, name.clone())));
-    let steps = Known {
-        system: Some(system),
-        ..Known::default()
-    }
-    .steps(registry::TOPIC_LOST.steps);
-    let problem = Problem::of(
-        registry::TOPIC_LOST,
-        Standing::Worse,
-        keys::WORSE_TOPICS_REASON,
-    )
-    .with("which", system.variant())
-    .with("count", u32_of(names.len()))
-    .with("items", listed(&names))
-    .with("wiped", u32::from(is_wiped));
+    let steps =
+        Known { system: Some(system), ..Known::default() }.steps(registry::TOPIC_LOST.steps);
+    let problem = Problem::of(registry::TOPIC_LOST, Standing::Worse, keys::WORSE_TOPICS_REASON)
+        .with("which", system.variant())
+        .with("count", u32_of(names.len()))
+        .with("items", listed(&names))
+        .with("wiped", u32::from(is_wiped));
     (!names.is_empty()).then(|| {
-        problem
-            .headed(keys::WORSE_TOPICS)
-            .about_each(Field::Topic, &names)
-            .repaired_by(steps)
+        problem.headed(keys::WORSE_TOPICS).about_each(Field::Topic, &names).repaired_by(steps)
     })
 }

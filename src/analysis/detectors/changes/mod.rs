@@ -105,25 +105,20 @@ impl Regressions {
         others: impl Iterator<Item = Problem>,
         ignore: &mut Ignore,
     ) {
-        for (kind, changes) in [
-            (registry::OFFSET_LOST, &offsets.lost),
-            (registry::OFFSET_RESET, &offsets.reset),
-        ] {
-            self.problems
-                .extend(by_topic(changes).map(|(first, count)| {
-                    let message = Message::new(keys::WORSE_OFFSETS)
-                        .with("code", kind.name)
-                        .with("group", &*first.group_id)
-                        .with("topic", &*first.topic)
-                        .with("count", count);
-                    Problem::of(kind, Standing::Worse, sentence(message))
-                        .about([first.subject(kind)])
-                }));
+        for (kind, changes) in
+            [(registry::OFFSET_LOST, &offsets.lost), (registry::OFFSET_RESET, &offsets.reset)]
+        {
+            self.problems.extend(by_topic(changes).map(|(first, count)| {
+                let message = Message::new(keys::WORSE_OFFSETS)
+                    .with("code", kind.name)
+                    .with("group", &*first.group_id)
+                    .with("topic", &*first.topic)
+                    .with("count", count);
+                Problem::of(kind, Standing::Worse, sentence(message)).about([first.subject(kind)])
+            }));
         }
         for mut problem in others {
-            problem
-                .subjects_mut()
-                .retain(|subject| !ignore.exempt(subject));
+            problem.subjects_mut().retain(|subject| !ignore.exempt(subject));
             if !problem.subjects().is_empty() {
                 self.problems.push(problem);
             }
@@ -139,9 +134,7 @@ impl Regressions {
     }
 
     pub fn with(&self, status: Standing) -> impl Iterator<Item = &Problem> + Clone {
-        self.problems
-            .iter()
-            .filter(move |problem| problem.standing == status)
+        self.problems.iter().filter(move |problem| problem.standing == status)
     }
 
     /// The coverage, with the limits among its assumptions.
@@ -165,8 +158,7 @@ impl Regressions {
 
     /// The problems that keep the gate from passing.
     pub fn open(&self) -> impl Iterator<Item = &Problem> {
-        self.with(Standing::Worse)
-            .chain(self.with(Standing::Unknown))
+        self.with(Standing::Worse).chain(self.with(Standing::Unknown))
     }
 
     /// The change of kaas' `StatefulSet` that keeps the gate from passing.
@@ -180,10 +172,7 @@ impl Regressions {
     /// The nodes that the two snapshots show to be down, or to have been restarted, added or removed.
     pub fn restarted(&self, extras @ [old, new]: [&Extras; 2]) -> BTreeSet<String> {
         let absent = (self.open()).filter(|one| {
-            matches!(
-                one.detail,
-                Detail::KaasBroker { .. } | Detail::KafkaBroker { .. }
-            )
+            matches!(one.detail, Detail::KaasBroker { .. } | Detail::KafkaBroker { .. })
         });
         let mut all = old.changed_pods(new);
         all.extend(absent.filter_map(Problem::broker).map(str::to_owned));
@@ -248,9 +237,7 @@ impl<'a> TableFacts<'a> {
         let [before, _] = self.extras;
         let snapshots = self.earlier.iter().map(|one| one.extras).chain([before]);
         let all = snapshots.flat_map(|extras| extras.broker_settings.iter().flatten());
-        all.filter(|(_, own)| !own.is_empty())
-            .map(|(id, own)| (*id, own))
-            .collect()
+        all.filter(|(_, own)| !own.is_empty()).map(|(id, own)| (*id, own)).collect()
     }
 
     pub fn earlier_tables(&self) -> Option<&'a Tables> {
@@ -266,11 +253,7 @@ impl<'a> TableFacts<'a> {
 
 /// A change to review in the listed `items`, if there are any.
 fn change(kind: &'static Kind, key: Key, items: Option<String>) -> Option<Problem> {
-    Some(Problem::of(
-        kind,
-        Standing::Changed,
-        Message::new(key).naming("items", items?)?,
-    ))
+    Some(Problem::of(kind, Standing::Changed, Message::new(key).naming("items", items?)?))
 }
 
 /// The doubt whether these groups skip records, if there are any.
@@ -281,45 +264,24 @@ fn maybe_skipped<'a>(
 ) -> Option<Problem> {
     let ids = BTreeSet::from_iter(ids);
     let problem = Problem::of(kind, Standing::Unknown, key).with("items", listed_groups(&ids)?);
-    Some(
-        problem
-            .headed(keys::WORSE_MAYBE_SKIPPED)
-            .about_each(Field::Group, ids),
-    )
+    Some(problem.headed(keys::WORSE_MAYBE_SKIPPED).about_each(Field::Group, ids))
 }
 
 fn not_compared(group: &str) -> Problem {
-    Problem::of(
-        registry::NOT_COMPARED,
-        Standing::Unknown,
-        keys::WORSE_NOT_COMPARED,
-    )
-    .with_group(group)
+    Problem::of(registry::NOT_COMPARED, Standing::Unknown, keys::WORSE_NOT_COMPARED)
+        .with_group(group)
 }
 
 /// The changes that are reviewed first.
 fn can_harm(kind: &Kind) -> bool {
     use registry::{BACKLOG_VANISHED, CONTROLLER_UNSTABLE, DANGEROUS_SETTING, PARTITION_STOPPED};
-    [
-        DANGEROUS_SETTING,
-        PARTITION_STOPPED,
-        BACKLOG_VANISHED,
-        CONTROLLER_UNSTABLE,
-    ]
-    .contains(&kind)
+    [DANGEROUS_SETTING, PARTITION_STOPPED, BACKLOG_VANISHED, CONTROLLER_UNSTABLE].contains(&kind)
 }
 
 /// Whether it is what other teams do while a step runs.
 pub fn is_routine(kind: &Kind) -> bool {
     use registry::{GROUP_ADDED, GROUP_REMOVED, MEMBERS_CHANGED, TOPIC_ADDED, TRANSACTION_ADDED};
-    [
-        TOPIC_ADDED,
-        GROUP_ADDED,
-        GROUP_REMOVED,
-        MEMBERS_CHANGED,
-        TRANSACTION_ADDED,
-    ]
-    .contains(&kind)
+    [TOPIC_ADDED, GROUP_ADDED, GROUP_REMOVED, MEMBERS_CHANGED, TRANSACTION_ADDED].contains(&kind)
 }
 
 /// The groups, for a sentence whose `items` are other names.
@@ -329,9 +291,7 @@ fn groups_phrase(ids: impl IntoIterator<Item = impl AsRef<str>>) -> Message {
 
 /// A subject for each partition.
 fn places(partitions: &BTreeSet<(Arc<str>, u32)>) -> impl Iterator<Item = Subject> {
-    partitions
-        .iter()
-        .map(|(topic, index)| Subject::partition(topic, *index).naming_partition())
+    partitions.iter().map(|(topic, index)| Subject::partition(topic, *index).naming_partition())
 }
 
 /// The [`Evidence`](crate::evidence::Evidence) of one system: volumes, or sets of tables.

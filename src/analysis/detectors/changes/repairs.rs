@@ -20,10 +20,7 @@ pub fn of_brokers(
     let known = Known {
         arguments: vec![
             ("broker", id.to_string()),
-            (
-                "state",
-                if is_needed { "needed" } else { "spare" }.to_owned(),
-            ),
+            ("state", if is_needed { "needed" } else { "spare" }.to_owned()),
             ("cause", if is_cut { "cut" } else { "unknown" }.to_owned()),
         ],
         nodes: &[*id],

@@ -24,9 +24,7 @@ pub fn problems(
     let ([old, new], [old_extras, _]) = (replicas.map(lagging), facts.extras);
     let mut brokers = BTreeMap::<_, BTreeSet<_>>::new();
     for replica @ (broker, topic, partition) in new {
-        let is_absent = absent
-            .iter()
-            .any(|problem| problem.facts().out_of_sync == [broker]);
+        let is_absent = absent.iter().any(|problem| problem.facts().out_of_sync == [broker]);
         let status = if is_absent || ignore.exempt(&subject_of_replica(broker, (topic, partition)))
         {
             continue;
@@ -37,21 +35,16 @@ pub fn problems(
         } else {
             Standing::Unknown
         };
-        brokers
-            .entry((status, broker))
-            .or_default()
-            .insert((topic.clone(), partition));
+        brokers.entry((status, broker)).or_default().insert((topic.clone(), partition));
     }
     let problem = |((status, broker), partitions): ((_, u32), BTreeSet<(Arc<str>, u32)>)| {
         let [_, now] = replicas;
         let topics = BTreeSet::from_iter(partitions.iter().map(|(topic, _)| &**topic));
         let places = || partitions.iter().map(|(topic, index)| (&**topic, *index));
         let subjects = match topics.len() <= TOPICS_NAMED_MAX {
-            true => Vec::from_iter(
-                topics
-                    .iter()
-                    .map(|topic| subject_of_replicas(broker, Some(topic))),
-            ),
+            true => {
+                Vec::from_iter(topics.iter().map(|topic| subject_of_replicas(broker, Some(topic))))
+            }
             false => vec![subject_of_replicas(broker, None)],
         };
         let mut problem = Problem::of(registry::UNDER_REPLICATED, status, keys::WORSE_REPLICAS)
@@ -64,9 +57,7 @@ pub fn problems(
             .with_out_of_sync(vec![broker], now.throttles_of(&topics))
             .repaired_by([Remedy::StartBrokers(vec![broker]).step()])
             .detailed(Detail::Replicas(
-                places()
-                    .map(|place| subject_of_replica(broker, place))
-                    .collect(),
+                places().map(|place| subject_of_replica(broker, place)).collect(),
             ));
         // An entry without a partition would accept only what the broker was lacking before.
         if status != Standing::Known && old.iter().any(|(id, ..)| *id == broker) {
@@ -88,16 +79,12 @@ pub fn reduced([old, new]: [&Replicas; 2], is_redacted: bool) -> impl Iterator<I
     let old = BTreeMap::from_iter(old.partitions.iter().map(|one| (one.place(), one)));
     let mut topics = BTreeMap::new();
     for one in &new.partitions {
-        let Some(before) = old
-            .get(&one.place())
-            .filter(|before| factor(one) < factor(before))
+        let Some(before) = old.get(&one.place()).filter(|before| factor(one) < factor(before))
         else {
             continue;
         };
         let factors = (factor(one), factor(before));
-        let (lowest, former) = topics
-            .entry(one.topic.clone())
-            .or_insert((factors, Vec::new()));
+        let (lowest, former) = topics.entry(one.topic.clone()).or_insert((factors, Vec::new()));
         *lowest = factors.min(*lowest);
         // The list of a partition that was being reassigned has both its old and its new replicas.
         let removing = before.roles.iter().flat_map(|roles| &roles.removing);
@@ -109,14 +96,8 @@ pub fn reduced([old, new]: [&Replicas; 2], is_redacted: bool) -> impl Iterator<I
             replicas,
         }));
     }
-    topics
-        .into_iter()
-        .map(|(topic, ((after, before), former))| {
-            Problem::of(
-                registry::REPLICAS_REDUCED,
-                Standing::Worse,
-                keys::WORSE_FEWER_REPLICAS_REASON,
-            )
+    topics.into_iter().map(|(topic, ((after, before), former))| {
+        Problem::of(registry::REPLICAS_REDUCED, Standing::Worse, keys::WORSE_FEWER_REPLICAS_REASON)
             .with("topic", &*topic)
             .with("before", before)
             .with("after", after)
@@ -124,16 +105,11 @@ pub fn reduced([old, new]: [&Replicas; 2], is_redacted: bool) -> impl Iterator<I
             .named(&*topic)
             .about_each(Field::Topic, [&topic])
             .detailed(Detail::FormerReplicas(former))
-        })
+    })
 }
 
 /// The broker, topic and partition of each replica that is not in sync.
 fn lagging(replicas: &Replicas) -> BTreeSet<(u32, &Arc<str>, u32)> {
-    let others = replicas
-        .partitions
-        .iter()
-        .filter(|one| !one.holds_offsets());
-    others
-        .flat_map(|one| one.out_of_sync().map(|id| (*id, &one.topic, one.row.index)))
-        .collect()
+    let others = replicas.partitions.iter().filter(|one| !one.holds_offsets());
+    others.flat_map(|one| one.out_of_sync().map(|id| (*id, &one.topic, one.row.index))).collect()
 }

@@ -13,10 +13,7 @@ impl Regressions {
         let [old, new] = extras.map(|extras| extras.rollout.as_ref());
         let Some(new) = new else {
             return match old {
-                Some(_) => self
-                    .coverage
-                    .missing
-                    .push(keys::WORSE_ROLLOUT_UNREAD.into()),
+                Some(_) => self.coverage.missing.push(keys::WORSE_ROLLOUT_UNREAD.into()),
                 None => self.unseen.push(keys::WORSE_ROLLOUT_UNSEEN.into()),
             };
         };

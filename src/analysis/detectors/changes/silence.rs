@@ -79,16 +79,11 @@ pub fn silent_brokers(
                 keys::WORSE_NO_COMMITS,
                 Remedy::CheckConsumers,
             ),
-            false => (
-                registry::BROKER_STOPPED_COMMITTING,
-                keys::WORSE_FROZEN,
-                Remedy::CheckBroker(id),
-            ),
+            false => {
+                (registry::BROKER_STOPPED_COMMITTING, keys::WORSE_FROZEN, Remedy::CheckBroker(id))
+            }
         };
-        let age_ms = commits
-            .now_ms
-            .saturating_sub(activity.last_write_ms?)
-            .unsigned_abs();
+        let age_ms = commits.now_ms.saturating_sub(activity.last_write_ms?).unsigned_abs();
         let problem = Problem::of(kind, commits.status(activity)?, keys::WORSE_SILENT)
             .with_broker(id)
             .headed(headline)
@@ -106,10 +101,7 @@ pub fn silent_brokers(
         listed_groups(&commits.stopped_before)
             .map(|groups| Message::new(keys::WORSE_STOPPED_BEFORE).with("items", groups)),
     ];
-    Some((
-        problems.chain(stopped).collect(),
-        limits.into_iter().flatten().collect(),
-    ))
+    Some((problems.chain(stopped).collect(), limits.into_iter().flatten().collect()))
 }
 
 impl<'v> Commits<'v> {
@@ -129,10 +121,7 @@ impl<'v> Commits<'v> {
         let written = |file: &GroupFile| second.written_ms(file.modified_ms);
         let mut commits = Self {
             now_ms,
-            has_writer: after
-                .groups
-                .iter()
-                .any(|file| is_recent(written(file), now_ms)),
+            has_writer: after.groups.iter().any(|file| is_recent(written(file), now_ms)),
             is_dated: extras.time.is_some() || now_ms.saturating_sub(then_ms) <= STEP_MS_MAX,
             shows_activity: extras.time.is_some() || inputs.earlier.is_some(),
             ..Self::default()
@@ -146,10 +135,7 @@ impl<'v> Commits<'v> {
             activity.last_write_ms = activity.last_write_ms.max(written(file));
             let has_advanced = old.is_some_and(|old| has_advanced(old, file));
             let was_active = (commits.is_dated || commits.has_writer)
-                && is_recent(
-                    old.and_then(|old| first.written_ms(old.modified_ms)),
-                    then_ms,
-                );
+                && is_recent(old.and_then(|old| first.written_ms(old.modified_ms)), then_ms);
             if !(has_advanced || was_active) || ignore.covers_group(id) {
                 continue;
             }
@@ -192,18 +178,13 @@ impl<'v> Commits<'v> {
     }
 
     fn active_groups(&self) -> usize {
-        self.brokers
-            .values()
-            .map(|broker| broker.active.len())
-            .sum()
+        self.brokers.values().map(|broker| broker.active.len()).sum()
     }
 }
 
 /// Whether a broker is listed as alive, and has written neither a commit nor an assignment for 75 s.
 fn is_silent(id: &str, activity: &Activity<'_>, view: &View, clock: Clock, now_ms: i64) -> bool {
-    let as_controller = clock
-        .assignment_ms
-        .filter(|_| view.assignment().controller == id);
+    let as_controller = clock.assignment_ms.filter(|_| view.assignment().controller == id);
     view.health(id) == Some(Health::Alive)
         && !is_recent(activity.last_write_ms.max(as_controller), now_ms)
 }
@@ -221,11 +202,7 @@ fn is_ready(inputs: &Inputs<'_, Volume>, broker: &str) -> bool {
 /// Whether the later file has another offset.
 pub fn has_advanced(old: &GroupFile, new: &GroupFile) -> bool {
     let [old, new] = [old, new].map(|file| {
-        let offsets = file
-            .content
-            .loaded()
-            .into_iter()
-            .flat_map(|content| &content.offsets);
+        let offsets = file.content.loaded().into_iter().flat_map(|content| &content.offsets);
         offsets.map(|committed| (&committed.key, committed.offset))
     });
     !old.eq(new)

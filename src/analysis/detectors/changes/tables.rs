@@ -51,47 +51,30 @@ impl Regressions {
         worse.check_interval(facts);
 
         let ([before, after], [old_extras, new_extras]) = (facts.whole, facts.extras);
-        let both @ [first, last] = [
-            &Replicas::of(before, old_extras),
-            &Replicas::of(after, new_extras),
-        ];
+        let both @ [first, last] =
+            [&Replicas::of(before, old_extras), &Replicas::of(after, new_extras)];
         let mut lagging = last.partitions.iter().flat_map(|one| missing(&one.row));
         worse.is_in_sync = facts.shows_all_topics() && lagging.next().is_none();
         let (brokers, followers) = brokers::of_tables(facts.judged, both, facts.shows_all_topics());
-        let absent = brokers
-            .iter()
-            .filter_map(|problem| problem.broker()?.parse().ok());
+        let absent = brokers.iter().filter_map(|problem| problem.broker()?.parse().ok());
         let interruptions =
             interruptions::problems(facts, both, followers.iter().copied().chain(absent));
         worse.followers = followers;
         let replicas = replicas::problems(facts, both, &brokers, ignore);
         let [judged_before, judged_after] = facts.judged;
         let old = kafka::all(
-            Input {
-                whole: before,
-                judged: judged_before,
-                extras: old_extras,
-                replicas: first,
-            },
+            Input { whole: before, judged: judged_before, extras: old_extras, replicas: first },
             &mut Ignore::default(),
         );
         let new = kafka::all(
-            Input {
-                whole: after,
-                judged: judged_after,
-                extras: new_extras,
-                replicas: last,
-            },
+            Input { whole: after, judged: judged_after, extras: new_extras, replicas: last },
             ignore,
         );
         let mut findings = findings::of_tables(facts, &old, new, &brokers);
         findings::mark_known(&mut findings, facts.former_findings);
         if let Some(earlier) = facts.earlier.filter(|_| !facts.is_guarded) {
             let former = detectors::of_snapshot(earlier, &mut Ignore::default());
-            findings::mark_known(
-                &mut findings,
-                &findings::lasting_subjects(&former).collect(),
-            );
+            findings::mark_known(&mut findings, &findings::lasting_subjects(&former).collect());
         }
         let reported = findings::lagging_groups(&findings);
         let (mut progress, mut finished) = (Vec::new(), Vec::new());
@@ -121,9 +104,7 @@ impl Regressions {
         let (former, present) = (facts.former_settings(), new_extras.broker_settings.as_ref());
         let settings = identity::of_kafka(&former, new_extras, last);
         let is_covered = identity::covers(&former, &last.running);
-        worse
-            .unseen
-            .extend((!is_covered).then(|| keys::UNSEEN_SETTINGS.into()));
+        worse.unseen.extend((!is_covered).then(|| keys::UNSEEN_SETTINGS.into()));
         let has_own_word = is_covered && present.is_some();
         let differences = differences::tables::between(facts.whole, facts.extras, &first.brokers);
         let differing = differing::problems(
@@ -146,9 +127,8 @@ impl Regressions {
         });
         let has_reset = (settings.iter())
             .any(|one| one.kind == registry::SETTING_CHANGED && one.standing == Standing::Worse);
-        let outages = findings.extract_if(.., |one| {
-            one.kind.is_outage() && one.partitions().is_empty()
-        });
+        let outages =
+            findings.extract_if(.., |one| one.kind.is_outage() && one.partitions().is_empty());
         let (of_topics, of_controllers): (Vec<_>, Vec<_>) =
             outages.partition(|one| one.kind.lacks_replicas());
         let problems = of_topics
@@ -169,10 +149,7 @@ impl Regressions {
             .chain(logs::problems(facts, last))
             .chain(logs::deleted_records(facts, last, has_reset))
             .chain(findings::around(findings, progress))
-            .chain(replicas::reduced(
-                both,
-                facts.whole.iter().any(|tables| tables.is_redacted),
-            ))
+            .chain(replicas::reduced(both, facts.whole.iter().any(|tables| tables.is_redacted)))
             .chain(doubts(facts));
         worse.add_problems(facts.offsets, problems, ignore);
         worse
@@ -226,16 +203,11 @@ impl Regressions {
             self.coverage.missing.extend(unseen::controllers(new));
         }
         if let Some(quorum) = &new.quorum {
-            self.coverage
-                .read
-                .extend(counted(keys::COVERAGE_CONTROLLERS, quorum.voters.len()));
+            self.coverage.read.extend(counted(keys::COVERAGE_CONTROLLERS, quorum.voters.len()));
         }
         let unseen = |what: &str| Message::new(keys::WORSE_UNSEEN).with("what", what);
         // `copy` lists the Streams groups wherever Kafka has the tool for that.
-        match (
-            facts.shows_all_topics(),
-            new.are_streams_listed || new.time.is_some(),
-        ) {
+        match (facts.shows_all_topics(), new.are_streams_listed || new.time.is_some()) {
             (false, _) if old.under_replicated.is_some() => {
                 self.coverage.missing.push(unseen("replicas"))
             }
@@ -268,8 +240,7 @@ impl Regressions {
             Some(ms) if ms < COMMIT_MS_MAX && !facts.is_guarded => {
                 self.is_too_early = true;
                 let time = vec![duration::approximate(ms)];
-                self.limits
-                    .push(Message::new(keys::WORSE_SHORT_INTERVAL).with("time", time));
+                self.limits.push(Message::new(keys::WORSE_SHORT_INTERVAL).with("time", time));
             }
             _ => {}
         }
@@ -299,10 +270,7 @@ fn doubts(facts: TableFacts<'_>) -> impl Iterator<Item = Problem> {
     groups.retain(|id| !old_extras.streams_without_offsets.contains(&**id));
     let groups = groups.into_iter().map(move |id| {
         let has_stopped = after.groups.get(&*id).is_some_and(Group::is_stopped)
-            && before
-                .groups
-                .get(&*id)
-                .is_some_and(|group| !group.is_stopped());
+            && before.groups.get(&*id).is_some_and(|group| !group.is_stopped());
         if has_stopped && new_extras.streams_without_offsets.contains(&*id) {
             return Problem::of(
                 registry::CONSUMPTION_STOPPED,
@@ -321,10 +289,6 @@ fn doubts(facts: TableFacts<'_>) -> impl Iterator<Item = Problem> {
         && (before.offsets_topic.is_none()
             || after.offsets_topic.is_none() && !new_extras.has_all_topics);
     groups.chain(lacks_topic.then(|| {
-        Problem::of(
-            registry::BROKERS_UNKNOWN,
-            Standing::Unknown,
-            keys::WORSE_NEEDS_TOPIC,
-        )
+        Problem::of(registry::BROKERS_UNKNOWN, Standing::Unknown, keys::WORSE_NEEDS_TOPIC)
     }))
 }

@@ -38,18 +38,10 @@ pub fn problems(facts: TableFacts<'_>) -> impl Iterator<Item = Problem> {
         }
     }
     // A deletion explains the jump, and is a problem of its own.
-    for ((group, _), ..) in facts
-        .deletions
-        .unread()
-        .filter(|(_, proof, _)| *proof != Proof::Old)
-    {
+    for ((group, _), ..) in facts.deletions.unread().filter(|(_, proof, _)| *proof != Proof::Old) {
         jumped.remove(&**group);
     }
-    let jumps = maybe_skipped(
-        registry::BACKLOG_VANISHED,
-        keys::WORSE_JUMPED,
-        jumped.into_iter(),
-    );
+    let jumps = maybe_skipped(registry::BACKLOG_VANISHED, keys::WORSE_JUMPED, jumped.into_iter());
 
     let idle = change(
         registry::BACKLOG_VANISHED,
@@ -63,13 +55,9 @@ pub fn problems(facts: TableFacts<'_>) -> impl Iterator<Item = Problem> {
 fn jumped_without_members(facts: TableFacts<'_>) -> impl Iterator<Item = &String> {
     let [before, after] = facts.judged;
     after.groups.iter().filter_map(move |(id, new)| {
-        let old = before
-            .groups
-            .get(id)
-            .filter(|old| old.is_stopped() && new.is_stopped())?;
-        let former = facts
-            .earlier_tables()
-            .and_then(|earlier| GroupPair::since(earlier, id, old)?.total);
+        let old = before.groups.get(id).filter(|old| old.is_stopped() && new.is_stopped())?;
+        let former =
+            facts.earlier_tables().and_then(|earlier| GroupPair::since(earlier, id, old)?.total);
         let total = GroupPair::new(id, [old, new], None).total?;
         let has_vanished = total.before >= LAG_MIN && total.after < total.before / JUMP;
         (has_vanished && former.is_none_or(|former| former.consumed == 0)).then_some(id)

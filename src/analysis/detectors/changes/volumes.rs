@@ -49,10 +49,7 @@ impl Regressions {
         history: &OffsetHistory,
         now: Option<WallTime>,
         ignore: &mut Ignore,
-        Wording {
-            is_redacted,
-            asks_for_times,
-        }: Wording,
+        Wording { is_redacted, asks_for_times }: Wording,
     ) -> Self {
         let ([before, after], [then, copied]) =
             (inputs.pair, inputs.extras.map(|extras| extras.time));
@@ -85,10 +82,7 @@ impl Regressions {
         if diff.is_offsets_only {
             worse.coverage.missing.push(keys::DIFF_OFFSETS_ONLY.into());
         } else if matches!(diff.views, [None, None]) {
-            worse
-                .coverage
-                .missing
-                .push(keys::VERDICT_NO_ASSIGNMENT.into());
+            worse.coverage.missing.push(keys::VERDICT_NO_ASSIGNMENT.into());
         }
 
         worse.check_rollout(inputs.extras, ignore);
@@ -118,10 +112,7 @@ impl Regressions {
         findings::mark_known(&mut findings, &history.former_findings);
         if let Some((earlier, extras)) = inputs.earlier.filter(|_| inputs.history.is_none()) {
             let former = detect(Snapshot::of_volume(earlier, extras));
-            findings::mark_known(
-                &mut findings,
-                &findings::lasting_subjects(&former).collect(),
-            );
+            findings::mark_known(&mut findings, &findings::lasting_subjects(&former).collect());
         }
         let groups =
             Message::new(keys::COVERAGE_GROUPS).with("count", u32_of(group_ids(after).len()));
@@ -164,9 +155,7 @@ impl Regressions {
         absent.extend(not_back);
         if now.is_none() {
             let asks = u32::from(asks_for_times);
-            worse
-                .limits
-                .push(Message::new(keys::WORSE_NO_NOW).with("asks", asks));
+            worse.limits.push(Message::new(keys::WORSE_NO_NOW).with("asks", asks));
         } else if clock.is_now_too_early {
             worse.limits.push(keys::VERDICT_NOW_TOO_EARLY.into());
         }
@@ -176,14 +165,9 @@ impl Regressions {
             let content = before.file_of(id).map(|file| &file.content);
             !matches!(content, Some(Content::Refused(_) | Content::Empty))
         });
-        let producer_ids = counters
-            .reset_blocks
-            .iter()
-            .map(|(id, blocks)| reset_producer_ids(id, *blocks));
-        let lost = counters
-            .lost_transactions
-            .iter()
-            .map(|id| lost_transaction(id));
+        let producer_ids =
+            counters.reset_blocks.iter().map(|(id, blocks)| reset_producer_ids(id, *blocks));
+        let lost = counters.lost_transactions.iter().map(|id| lost_transaction(id));
         let transactions = lost.chain(counters.fallen_epochs.iter().map(|(id, [high, low])| {
             lost_transaction(id)
                 .worded(keys::WORSE_EPOCH_FELL)
@@ -212,17 +196,10 @@ impl Regressions {
             .chain(producer_ids)
             .chain(findings::around(findings, silent))
             .chain(series.stopped_partitions())
-            .chain(halted::in_volumes(
-                inputs.pair,
-                [&series.before, &series.after],
-                ignore,
-            ))
+            .chain(halted::in_volumes(inputs.pair, [&series.before, &series.after], ignore))
             .chain(transactions)
             .chain(not_cleared(history, ignore))
-            .chain(interruptions::restarted_again(
-                old_extras.restarts_by(new_extras),
-                System::Kaas,
-            ))
+            .chain(interruptions::restarted_again(old_extras.restarts_by(new_extras), System::Kaas))
             .chain(interruptions::down_together(&history.interruptions))
             .chain(unstable_controller(inputs.pair, inputs.extras))
             .chain(identity::of_kaas(inputs.extras, after))
@@ -254,13 +231,9 @@ fn reused_version(volumes: [&Volume; 2]) -> Option<Problem> {
         != (&new.brokers, &new.partitions, &new.consumer_groups);
     let is_of_cluster = volumes.iter().all(|volume| volume.has_all_groups());
     (former == version && differs && is_of_cluster).then(|| {
-        Problem::of(
-            registry::VERSION_REUSED,
-            Standing::Worse,
-            keys::WORSE_VERSION_REUSED_REASON,
-        )
-        .with("assignment", version)
-        .headed(keys::WORSE_VERSION_REUSED)
+        Problem::of(registry::VERSION_REUSED, Standing::Worse, keys::WORSE_VERSION_REUSED_REASON)
+            .with("assignment", version)
+            .headed(keys::WORSE_VERSION_REUSED)
     })
 }
 
@@ -270,36 +243,26 @@ fn reset_producer_ids(broker: &str, [before, after]: [i64; 2]) -> Problem {
         command: Some(&|action| action.command([None, None, Some(broker.to_owned())], Vec::new())),
         ..Known::default()
     };
-    Problem::of(
-        registry::PRODUCER_IDS_RESET,
-        Standing::Worse,
-        keys::WORSE_NEXT_BLOCK,
-    )
-    .with_broker(broker)
-    .with("high", before.to_string())
-    .with("low", after.to_string())
-    .headed(keys::WORSE_PRODUCER_IDS)
-    .named(broker)
-    .repaired_by(known.steps(registry::PRODUCER_IDS_RESET.steps))
+    Problem::of(registry::PRODUCER_IDS_RESET, Standing::Worse, keys::WORSE_NEXT_BLOCK)
+        .with_broker(broker)
+        .with("high", before.to_string())
+        .with("low", after.to_string())
+        .headed(keys::WORSE_PRODUCER_IDS)
+        .named(broker)
+        .repaired_by(known.steps(registry::PRODUCER_IDS_RESET.steps))
 }
 
 fn lost_transaction(id: &str) -> Problem {
-    Problem::of(
-        registry::TRANSACTION_STATE_LOST,
-        Standing::Worse,
-        keys::WORSE_TRANSACTION_REASON,
-    )
-    .with_transaction(id)
-    .headed(keys::WORSE_TRANSACTION)
-    .named(quoted(id))
+    Problem::of(registry::TRANSACTION_STATE_LOST, Standing::Worse, keys::WORSE_TRANSACTION_REASON)
+        .with_transaction(id)
+        .headed(keys::WORSE_TRANSACTION)
+        .named(quoted(id))
 }
 
 /// Each new controller raises the epoch. Without the pods, every broker may have restarted once.
 fn unstable_controller(volumes: [&Volume; 2], [old, new]: [&Extras; 2]) -> Option<Problem> {
     let [former, last] = volumes.map(Volume::accepted);
-    let changes = last?
-        .controller_epoch
-        .checked_sub(former?.controller_epoch)?;
+    let changes = last?.controller_epoch.checked_sub(former?.controller_epoch)?;
     let restarts = match old.pods.is_some() && new.pods.is_some() {
         true => old.restarts_by(new).into_values().map(u64::from).sum(),
         false => u64_of(former?.brokers.len()),
@@ -308,20 +271,15 @@ fn unstable_controller(volumes: [&Volume; 2], [old, new]: [&Extras; 2]) -> Optio
 }
 
 fn not_cleared(history: &OffsetHistory, ignore: &mut Ignore) -> Option<Problem> {
-    let open = history
-        .uncleared()
-        .filter(|(id, _)| !ignore.exempt(&Subject::at_risk(id)));
+    let open = history.uncleared().filter(|(id, _)| !ignore.exempt(&Subject::at_risk(id)));
     let (groups, apart): (BTreeSet<_>, Vec<_>) = open.map(|(id, ms)| (id.clone(), ms)).unzip();
     let apart_ms = apart.into_iter().flatten().max();
-    let problem = Problem::of(
-        registry::OFFSETS_AT_RISK,
-        Standing::Unknown,
-        keys::WORSE_NOT_CLEARED,
-    )
-    .with("items", listed_groups(&groups)?)
-    .with("count", u32_of(groups.len()))
-    .with("dated", u32::from(apart_ms.is_some()))
-    .with("time", Vec::from_iter(apart_ms.map(duration::approximate)));
+    let problem =
+        Problem::of(registry::OFFSETS_AT_RISK, Standing::Unknown, keys::WORSE_NOT_CLEARED)
+            .with("items", listed_groups(&groups)?)
+            .with("count", u32_of(groups.len()))
+            .with("dated", u32::from(apart_ms.is_some()))
+            .with("time", Vec::from_iter(apart_ms.map(duration::approximate)));
     Some(
         problem
             .headed(keys::WORSE_MAYBE_LOST)
@@ -351,12 +309,8 @@ fn idle_moves(
         matches!(volumes.map(|volume| volume.file_of(id)), [Some(old), Some(new)] if !has_advanced(old, new))
             && !ignore.covers_group(id)
     });
-    change(
-        registry::IDLE_GROUP_MOVED,
-        keys::WORSE_IDLE_MOVES,
-        listed_groups(idle),
-    )
-    .map(|problem| problem.in_version(after.version))
+    change(registry::IDLE_GROUP_MOVED, keys::WORSE_IDLE_MOVES, listed_groups(idle))
+        .map(|problem| problem.in_version(after.version))
 }
 
 /// A broker that fails or returns explains moves, even if its pod stays.
@@ -369,12 +323,7 @@ fn moves_without_restart(
         return None;
     };
     let [old_health, new_health] = [former, view].map(|view| {
-        Vec::from_iter(
-            view.assignment()
-                .brokers
-                .iter()
-                .map(|row| (&row.id, row.health)),
-        )
+        Vec::from_iter(view.assignment().brokers.iter().map(|row| (&row.id, row.health)))
     });
     let (_, mut moved) = diff.without_created_and_deleted();
     moved.retain(|id| !ignore.covers_group(id));
@@ -385,9 +334,5 @@ fn moves_without_restart(
     let message = Message::new(keys::WORSE_MOVED_WITHOUT_RESTART)
         .with("rest", vec![groups_phrase(moved)])
         .naming("items", listed(brokers))?;
-    Some(Problem::of(
-        registry::MOVED_WITHOUT_RESTART,
-        Standing::Changed,
-        message,
-    ))
+    Some(Problem::of(registry::MOVED_WITHOUT_RESTART, Standing::Changed, message))
 }

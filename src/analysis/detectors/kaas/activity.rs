@@ -39,20 +39,14 @@ pub(super) fn findings(
         return Vec::new();
     };
     let by_broker = commits_by_broker(volume, view, clock);
-    let newest = by_broker
-        .values()
-        .flatten()
-        .map(|commit| commit.at_ms)
-        .max();
-    let others = newest.map_or_else(Vec::new, |newest| {
-        times_on_writing_brokers(&by_broker, newest)
-    });
+    let newest = by_broker.values().flatten().map(|commit| commit.at_ms).max();
+    let others =
+        newest.map_or_else(Vec::new, |newest| times_on_writing_brokers(&by_broker, newest));
     let check = |broker: &str| {
         let commits = by_broker.get(broker).map_or(&[][..], Vec::as_slice);
         // A scale-down stops a pod on purpose, so only its commits can show that it is frozen.
-        let is_ready = extras
-            .is_ready(broker)
-            .filter(|is_ready| *is_ready || !extras.is_leaving(broker));
+        let is_ready =
+            extras.is_ready(broker).filter(|is_ready| *is_ready || !extras.is_leaving(broker));
         if is_ready == Some(false) {
             let coordinated = commits.iter().map(|commit| commit.group);
             let finding = broker_finding(file, BROKER_NOT_READY, broker);
@@ -60,16 +54,13 @@ pub(super) fn findings(
         }
         let last = commits.iter().map(|commit| commit.at_ms).max()?;
         // Writing the assignment also shows that a broker runs.
-        let as_controller = clock
-            .assignment_ms
-            .filter(|_| view.assignment().controller == broker);
+        let as_controller = clock.assignment_ms.filter(|_| view.assignment().controller == broker);
         if newest?.saturating_sub(as_controller.max(Some(last))?) < SILENCE_MIN_MS {
             return None;
         }
         let silence_ms = newest?.saturating_sub(last);
-        let active = commits
-            .iter()
-            .filter(|commit| last.saturating_sub(commit.at_ms) <= TOGETHER_MS);
+        let active =
+            commits.iter().filter(|commit| last.saturating_sub(commit.at_ms) <= TOGETHER_MS);
         let active: Vec<&str> = active.map(|commit| commit.group).collect();
         // A single group that stops is usually a job that has finished.
         let kind =
@@ -117,11 +108,7 @@ pub(super) fn listed_dead(
     let finding = |id| {
         broker_finding(file, BROKER_LISTED_DEAD, id).with("duration", age(age_ms.unsigned_abs()))
     };
-    distinct_brokers(view)
-        .into_iter()
-        .filter(is_stuck)
-        .map(finding)
-        .collect()
+    distinct_brokers(view).into_iter().filter(is_stuck).map(finding).collect()
 }
 
 /// A broker that does not answer stops the groups that it coordinates, and those that read its partitions.
@@ -136,17 +123,12 @@ fn with_extent<'a>(
     let led = BTreeSet::from_iter(led.map(|row| (&*row.topic, i64::from(row.partition))));
     let readers = volume.groups.iter().filter(|file| {
         let offsets = file.content.loaded().into_iter();
-        let mut places = offsets
-            .flat_map(|content| &content.offsets)
-            .filter_map(|one| one.place());
+        let mut places = offsets.flat_map(|content| &content.offsets).filter_map(|one| one.place());
         places.any(|(topic, partition)| led.contains(&(topic, partition.into())))
     });
     let groups = coordinated.chain(readers.map(|file| file.group_id.as_str()));
     let groups = BTreeSet::from_iter(groups);
-    finding
-        .with("unready", 1_u32)
-        .with("partitions", u32_of(led.len()))
-        .with_groups(groups)
+    finding.with("unready", 1_u32).with("partitions", u32_of(led.len())).with_groups(groups)
 }
 
 /// The sorted times of each group's last commit, on the brokers that still store commits.
@@ -158,9 +140,7 @@ fn times_on_writing_brokers(
 ) -> Vec<i64> {
     let is_recent =
         |commit: &LastCommit<'_>| newest_ms.saturating_sub(commit.at_ms) < SILENCE_MIN_MS;
-    let writing = by_broker
-        .values()
-        .filter(|commits| commits.iter().any(is_recent));
+    let writing = by_broker.values().filter(|commits| commits.iter().any(is_recent));
     let mut times: Vec<i64> = writing.flatten().map(|commit| commit.at_ms).collect();
     times.sort_unstable();
     times
@@ -185,10 +165,7 @@ fn commits_by_broker<'a>(
         if let Some(at_ms) = clock.written_ms(file.modified_ms)
             && let Some(broker) = view.coordinator(group)
         {
-            by_broker
-                .entry(broker)
-                .or_default()
-                .push(LastCommit { group, at_ms });
+            by_broker.entry(broker).or_default().push(LastCommit { group, at_ms });
         }
     }
     by_broker

@@ -103,19 +103,11 @@ fn check_brokers_and_fields(file: &AssignmentFile, view: &View) -> Vec<Problem> 
             .with("rows", u32_of(assignment.brokers.len()));
         found.push(finding);
     }
-    let unknown = Vec::from_iter(
-        assignment
-            .unknown_fields()
-            .into_iter()
-            .map(|(path, _)| path.to_string()),
-    );
+    let unknown =
+        Vec::from_iter(assignment.unknown_fields().into_iter().map(|(path, _)| path.to_string()));
     if !unknown.is_empty() {
         let finding = Problem::new(ASSIGNMENT_UNKNOWN_FIELD, ASSIGNMENT);
-        found.push(
-            finding
-                .located_in(&file.json, &Path::root())
-                .items(&unknown),
-        );
+        found.push(finding.located_in(&file.json, &Path::root()).items(&unknown));
     }
     found
 }
@@ -149,16 +141,13 @@ fn summaries(view: &View, file: &AssignmentFile, counts: &GroupCounts) -> Vec<Pr
         found.push(finding.with_list(groups));
     }
     let loads = counts.loads.iter();
-    let mut load: BTreeMap<&str, u32> = loads
-        .map(|(broker, load)| (broker.as_str(), load.groups))
-        .collect();
+    let mut load: BTreeMap<&str, u32> =
+        loads.map(|(broker, load)| (broker.as_str(), load.groups)).collect();
     for id in distinct_brokers(view) {
         load.entry(id).or_default();
     }
-    let shown: Vec<String> = load
-        .iter()
-        .map(|(broker, count)| format!("{broker} {count}"))
-        .collect();
+    let shown: Vec<String> =
+        load.iter().map(|(broker, count)| format!("{broker} {count}")).collect();
     found.push(
         Problem::new(LOAD_BY_BROKER, ASSIGNMENT)
             .located_in(&file.json, &brokers_path)
@@ -183,17 +172,9 @@ fn projected_load(file: &AssignmentFile, projection: &ProjectedLoad) -> Problem 
 
 /// Creates a finding located at the health of a listed broker.
 pub(super) fn broker_finding(file: &AssignmentFile, kind: &'static Kind, broker: &str) -> Problem {
-    let index = file
-        .assignment
-        .brokers
-        .iter()
-        .rposition(|row| row.id == broker);
-    let row = Path::root()
-        .member("brokers")
-        .element(index.unwrap_or_default());
-    Problem::new(kind, ASSIGNMENT)
-        .located_at_field(file, &row, "health")
-        .with_broker(broker)
+    let index = file.assignment.brokers.iter().rposition(|row| row.id == broker);
+    let row = Path::root().member("brokers").element(index.unwrap_or_default());
+    Problem::new(kind, ASSIGNMENT).located_at_field(file, &row, "health").with_broker(broker)
 }
 
 /// Reports `assignment.json.tmp`. The version is found by text search because the JSON may be
@@ -204,19 +185,10 @@ fn check_temporary_file(volume: &Volume) -> Option<Problem> {
         .iter()
         .find(|stray| stray.path == LEFTOVER && stray.kind == StrayKind::Leftover)?;
     let text = stray.text.as_deref().unwrap_or_default();
-    let after = text
-        .split_once("\"assignmentVersion\":")
-        .map(|(_, after)| after.trim_start());
-    let digits: String = after
-        .unwrap_or_default()
-        .chars()
-        .take_while(char::is_ascii_digit)
-        .collect();
-    let version = if digits.is_empty() {
-        "none".to_owned()
-    } else {
-        digits
-    };
+    let after = text.split_once("\"assignmentVersion\":").map(|(_, after)| after.trim_start());
+    let digits: String =
+        after.unwrap_or_default().chars().take_while(char::is_ascii_digit).collect();
+    let version = if digits.is_empty() { "none".to_owned() } else { digits };
     Some(Problem::new(ASSIGNMENT_LEFTOVER, LEFTOVER).with("version", version))
 }
 

@@ -23,26 +23,15 @@ pub fn states(volume: &Volume, view: Option<&View>, extras: &Extras) -> Vec<Prob
     // A broker that a scale-down has removed stays listed as dead until the next assignment.
     all.retain(|one| one.broker().is_some_and(|id| !extras.is_scaled_away(id)));
     if let Some(upgrade) = WaitingUpgrade::of(extras) {
-        for one in all
-            .iter_mut()
-            .filter(|one| one.broker().is_some_and(|id| upgrade.waits_for(id)))
+        for one in all.iter_mut().filter(|one| one.broker().is_some_and(|id| upgrade.waits_for(id)))
         {
             one.repair = Some(upgrade.steps(false));
         }
     }
-    let rollout = Problem::of(
-        registry::ROLLOUT_UNFINISHED,
-        Standing::Known,
-        keys::PLAN_UNFINISHED_ROLLOUT,
-    );
+    let rollout =
+        Problem::of(registry::ROLLOUT_UNFINISHED, Standing::Known, keys::PLAN_UNFINISHED_ROLLOUT);
     let rollout = rollout.repaired_by([Remedy::AwaitRollout.step()]);
-    all.extend(
-        extras
-            .rollout
-            .as_ref()
-            .is_some_and(|one| !one.is_finished())
-            .then_some(rollout),
-    );
+    all.extend(extras.rollout.as_ref().is_some_and(|one| !one.is_finished()).then_some(rollout));
     all
 }
 
@@ -57,30 +46,18 @@ pub fn out_of_service(assignment: &Assignment) -> Vec<Problem> {
 }
 
 fn not_back(id: &str, health: Option<Health>) -> Problem {
-    Problem::of(
-        registry::BROKER_NOT_BACK,
-        Standing::Known,
-        keys::WORSE_KAAS_BROKER,
-    )
-    .with_broker(id)
-    .with("state", health.map_or("gone", |health| health.as_str()))
-    .detailed(Detail::KaasBroker {
-        health,
-        is_leaving: false,
-    })
-    .repaired_by([Remedy::CheckPods.step()])
+    Problem::of(registry::BROKER_NOT_BACK, Standing::Known, keys::WORSE_KAAS_BROKER)
+        .with_broker(id)
+        .with("state", health.map_or("gone", |health| health.as_str()))
+        .detailed(Detail::KaasBroker { health, is_leaving: false })
+        .repaired_by([Remedy::CheckPods.step()])
 }
 
 /// The brokers that have run but are not listed: those that are missing, and those that a
 /// scale-down may have removed, as they have the highest ordinals.
 pub fn unlisted(volume: &Volume, view: &View, extras: &Extras) -> (Vec<String>, Vec<String>) {
     let ordinal = |id: &str| node_id(id).parse::<u32>().ok();
-    let highest = view
-        .brokers()
-        .ids()
-        .iter()
-        .filter_map(|id| ordinal(id))
-        .max();
+    let highest = view.brokers().ids().iter().filter_map(|id| ordinal(id)).max();
     // Every broker writes its producer id block at startup.
     let started = volume.producer_ids.iter().map(|file| file.broker.clone());
     let (mut missing, mut removed): (Vec<_>, Vec<_>) = started

@@ -84,10 +84,7 @@ impl GroupCounts {
                 by_hash: 0,
             })
         });
-        Self {
-            projections: projection.collect(),
-            ..Self::default()
-        }
+        Self { projections: projection.collect(), ..Self::default() }
     }
 
     /// Counts one more group.

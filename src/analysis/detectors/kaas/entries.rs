@@ -117,9 +117,7 @@ pub(super) fn entry_finding(
     index: u32,
     field: Option<&str>,
 ) -> Problem {
-    let entry = Path::root()
-        .member("consumerGroups")
-        .element(usize_of(index));
+    let entry = Path::root().member("consumerGroups").element(usize_of(index));
     let finding = Problem::new(kind, ASSIGNMENT);
     match field {
         Some(field) => finding.located_at_field(file, &entry, field),

@@ -29,14 +29,9 @@ impl Exposure {
         let brokers = BTreeSet::from_iter(findings.iter().filter_map(Problem::restarted_broker));
         let view = source.view.filter(|_| source.has_all_groups);
         let of_broker = |id: &Arc<str>| {
-            let groups = source
-                .groups
-                .iter()
-                .map(|group| group.resolve(source.volume).id);
+            let groups = source.groups.iter().map(|group| group.resolve(source.volume).id);
             let restart = Restart {
-                groups: view
-                    .and_then(|view| exposed_groups(view, id, groups))
-                    .map(Arc::from),
+                groups: view.and_then(|view| exposed_groups(view, id, groups)).map(Arc::from),
                 accepts: producer_ids_of_others(findings, id),
             };
             (id.clone(), restart)

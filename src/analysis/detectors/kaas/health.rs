@@ -60,9 +60,7 @@ fn loaded_assignments<'a>(
     extras: &'a Extras,
 ) -> BTreeMap<&'a str, Fence> {
     let mut loaded = BTreeMap::new();
-    let written_ms = clock
-        .written_ms(volume.assignment_modified_ms)
-        .max(clock.assignment_ms);
+    let written_ms = clock.written_ms(volume.assignment_modified_ms).max(clock.assignment_ms);
     let Some(due_ms) = written_ms
         .map(|ms| ms.saturating_add(LOAD_MS_MAX))
         .filter(|ms| Some(*ms) <= clock.snapshot_ms)
@@ -74,9 +72,7 @@ fn loaded_assignments<'a>(
         clock.written_ms(file.modified_ms) >= Some(due_ms) && clock.is_recent(file.modified_ms)
     }) {
         if let (Some(content), Some(id)) = (
-            file.content
-                .loaded()
-                .filter(|content| content.fence_at.is_some()),
+            file.content.loaded().filter(|content| content.fence_at.is_some()),
             view.coordinator(&file.group_id),
         ) {
             let highest = loaded.entry(id).or_insert(content.fence);

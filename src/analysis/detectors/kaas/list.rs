@@ -81,11 +81,7 @@ impl Source<'_> {
             return;
         };
         for issue in EntryIssue::all(view, entries, self.has_all_groups && group.file.is_none()) {
-            add(Deferred {
-                entry: issue.entry(entries),
-                issue,
-                group: u32_of(index),
-            });
+            add(Deferred { entry: issue.entry(entries), issue, group: u32_of(index) });
         }
     }
 
@@ -112,11 +108,7 @@ impl FindingList {
     /// `built` must be sorted. Call [`Self::index_step`] to the end before reading the list.
     pub(super) fn new(built: Vec<Problem>, mut deferred: Vec<Deferred>) -> Self {
         deferred.sort_unstable();
-        Self {
-            built,
-            deferred,
-            ..Self::default()
-        }
+        Self { built, deferred, ..Self::default() }
     }
 
     /// Removes the exempt findings. Call it before [`Self::index_step`].
@@ -163,14 +155,9 @@ impl FindingList {
         for (index, finding) in next.take(batch) {
             let preceding = self.positions.last().map_or(0, |last| last + 1 - index);
             let rest = self.deferred.get(preceding..).unwrap_or_default();
-            self.positions
-                .push(index + preceding + count_before(source, rest, finding));
-            let groups = finding
-                .groups
-                .iter()
-                .filter_map(|id| source.group_index(id));
-            self.by_group
-                .extend(groups.map(|group| (u32_of(group), u32_of(index))));
+            self.positions.push(index + preceding + count_before(source, rest, finding));
+            let groups = finding.groups.iter().filter_map(|id| source.group_index(id));
+            self.by_group.extend(groups.map(|group| (u32_of(group), u32_of(index))));
         }
         let is_done = self.positions.len() == self.built.len();
         if is_done {
@@ -204,16 +191,9 @@ impl FindingList {
         source: Source<'a>,
         is_wanted: impl Fn(&Kind) -> bool + 'a,
     ) -> impl Iterator<Item = Problem> + 'a {
-        let states = Vec::from_iter(
-            self.states
-                .iter()
-                .filter(|one| is_wanted(one.kind))
-                .cloned(),
-        );
-        let kinds = self
-            .by_kind(usize::MAX)
-            .into_iter()
-            .filter(move |summary| is_wanted(summary.kind));
+        let states = Vec::from_iter(self.states.iter().filter(|one| is_wanted(one.kind)).cloned());
+        let kinds =
+            self.by_kind(usize::MAX).into_iter().filter(move |summary| is_wanted(summary.kind));
         kinds
             .flat_map(|summary| summary.indexes)
             .filter_map(move |index| self.get(source, index))
@@ -251,29 +231,21 @@ impl FindingList {
 
     /// The kinds of the findings about the group at `index`, sorted by code.
     pub fn kinds_of_group(&self, source: Source<'_>, index: usize) -> Vec<&'static Kind> {
-        let start = self
-            .by_group
-            .partition_point(|(group, _)| usize_of(*group) < index);
+        let start = self.by_group.partition_point(|(group, _)| usize_of(*group) < index);
         let built = self.by_group.iter().skip(start);
         let built = built.take_while(|(group, _)| usize_of(*group) == index);
         let built = built.filter_map(|(_, at)| Some(self.built.get(usize_of(*at))?.kind));
         let deferred = source.deferred_of(index);
-        let mut kinds: Vec<_> = built
-            .chain(deferred.iter().map(|deferred| deferred.issue.kind()))
-            .collect();
+        let mut kinds: Vec<_> =
+            built.chain(deferred.iter().map(|deferred| deferred.issue.kind())).collect();
         kinds.sort_by_key(|kind| kind.name);
         kinds
     }
 
     /// The findings about a group, which need not have an entry or a file. Worst first.
     pub fn of_group(&self, source: Source<'_>, id: &str) -> Vec<Problem> {
-        let deferred = source
-            .group_index(id)
-            .map(|index| source.deferred_of(index));
-        let deferred = deferred
-            .iter()
-            .flatten()
-            .filter_map(|deferred| source.build(deferred));
+        let deferred = source.group_index(id).map(|index| source.deferred_of(index));
+        let deferred = deferred.iter().flatten().filter_map(|deferred| source.build(deferred));
         let built = self.built.iter().filter(|finding| finding.bears_on(id));
         let all = deferred.chain(built.cloned());
         let mut found = Vec::from_iter(all.map(|finding| self.completed(finding)));
@@ -285,9 +257,7 @@ impl FindingList {
 /// How many of `deferred` sort before `finding`.
 fn count_before(source: Source<'_>, deferred: &[Deferred], finding: &Problem) -> usize {
     let is_before = |deferred: &Deferred| match finding.file.as_str() {
-        ASSIGNMENT => source
-            .build(deferred)
-            .is_some_and(|built| built.order(finding).is_lt()),
+        ASSIGNMENT => source.build(deferred).is_some_and(|built| built.order(finding).is_lt()),
         other => ASSIGNMENT < other,
     };
     // Each comparison builds a finding. Doubling the range keeps their total number linear.
@@ -295,8 +265,5 @@ fn count_before(source: Source<'_>, deferred: &[Deferred], finding: &Problem) ->
     while deferred.get(end - 1).is_some_and(is_before) {
         end *= 2;
     }
-    deferred
-        .get(..end - 1)
-        .unwrap_or(deferred)
-        .partition_point(is_before)
+    deferred.get(..end - 1).unwrap_or(deferred).partition_point(is_before)
 }

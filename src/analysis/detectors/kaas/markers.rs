@@ -24,9 +24,8 @@ pub(super) fn findings(volume: &Volume, view: Option<&View>, slots: SlotCount) -
     for file in &volume.markers {
         match &file.content {
             Content::Loaded(marker) => {
-                let state = states
-                    .get(&(marker.transactional_id.as_str(), marker.producer_id))
-                    .copied();
+                let state =
+                    states.get(&(marker.transactional_id.as_str(), marker.producer_id)).copied();
                 found.extend(view.and_then(|view| check_recipient(file, marker, view, state)));
                 found.extend(state.and_then(|state| check_epoch(file, marker, state)));
             }

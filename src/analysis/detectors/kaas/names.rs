@@ -27,10 +27,7 @@ pub(super) struct NameChecker {
 
 impl NameChecker {
     pub fn with_capacity(groups: usize) -> Self {
-        Self {
-            forms: Vec::with_capacity(groups),
-            buffer: String::new(),
-        }
+        Self { forms: Vec::with_capacity(groups), buffer: String::new() }
     }
 
     pub fn check_group(&mut self, volume: &Volume, group: &Group<'_>) -> Vec<Problem> {
@@ -40,8 +37,7 @@ impl NameChecker {
         } else {
             self.buffer = folded(&decomposed(group.id));
         }
-        self.forms
-            .push((fnv1a_32(self.buffer.as_bytes()), u32_of(self.forms.len())));
+        self.forms.push((fnv1a_32(self.buffer.as_bytes()), u32_of(self.forms.len())));
         check_group(volume, group)
     }
 
@@ -62,11 +58,7 @@ impl NameChecker {
             Some(_) => UPGRADE_HIDES_OFFSETS,
             None => OFFSETS_UNDER_OLD_NAME,
         };
-        found.extend(
-            volume
-                .hidden_by_upgrade()
-                .map(|file| renamed(upgrade, file)),
-        );
+        found.extend(volume.hidden_by_upgrade().map(|file| renamed(upgrade, file)));
         found.extend(volume.hidden_groups.iter().map(|file| {
             match volume.file_of(&file.group_id).is_some() {
                 false => renamed(OFFSETS_UNDER_OLD_NAME, file),
@@ -119,10 +111,7 @@ fn check_group(volume: &Volume, group: &Group<'_>) -> Vec<Problem> {
     if id.contains('/') && group.file.is_none_or(GroupFile::is_nested) {
         add(GROUP_ID_IS_A_PATH);
     }
-    let names = volume
-        .version
-        .candidates()
-        .map(|version| version.file_stem(id).len());
+    let names = volume.version.candidates().map(|version| version.file_stem(id).len());
     let bytes = names.max().unwrap_or_default();
     if bytes >= NAME_MAX {
         let (kind, limit) = if bytes == NAME_MAX {
@@ -153,17 +142,13 @@ fn collisions(volume: &Volume, groups: &[Group<'_>]) -> Vec<Problem> {
         Some(finding.with("codes", codes.join(" / ")))
     };
     let forms = by_form.values().filter(|same| same.len() > 1);
-    let mut found: Vec<Problem> = forms
-        .filter_map(|same| finding(GROUPS_LOOK_ALIKE, same))
-        .collect();
+    let mut found: Vec<Problem> =
+        forms.filter_map(|same| finding(GROUPS_LOOK_ALIKE, same)).collect();
     for same in by_case.values().filter(|same| same.len() > 1) {
         // Keep one id per normal form: differences in normalization are reported above.
         let mut forms = BTreeSet::new();
-        let one_each: BTreeSet<&str> = same
-            .iter()
-            .copied()
-            .filter(|group| forms.insert(decomposed(group)))
-            .collect();
+        let one_each: BTreeSet<&str> =
+            same.iter().copied().filter(|group| forms.insert(decomposed(group))).collect();
         if one_each.len() > 1 {
             found.extend(finding(GROUPS_DIFFER_IN_CASE, &one_each));
         }
@@ -190,9 +175,7 @@ fn check_stray(stray: &Stray) -> Option<Problem> {
     match stray.kind {
         StrayKind::Leftover if path == "assignment.json.tmp" => None,
         StrayKind::Leftover => {
-            let target = path
-                .strip_suffix(".tmp")
-                .and_then(|path| path.rsplit('/').next());
+            let target = path.strip_suffix(".tmp").and_then(|path| path.rsplit('/').next());
             let finding = Problem::new(LEFTOVER_TEMPORARY_FILE, path);
             Some(finding.with("target", target.unwrap_or_default()))
         }

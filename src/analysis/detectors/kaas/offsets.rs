@@ -41,11 +41,7 @@ pub(super) fn check_file<'v>(
         }
         Content::Refused(error) => {
             let fix = is_byte_order_mark(error).then_some(Fix::RemoveByteOrderMark);
-            found.push(
-                new_finding(OFFSETS_FILE_REFUSED, file)
-                    .with_error(error)
-                    .with_fix(fix),
-            );
+            found.push(new_finding(OFFSETS_FILE_REFUSED, file).with_error(error).with_fix(fix));
         }
         Content::Empty => {
             found.push(new_finding(OFFSETS_FILE_REFUSED, file).with_reason(keys::JSON_EMPTY))
@@ -57,10 +53,8 @@ pub(super) fn check_file<'v>(
     }
     for finding in found.iter_mut().skip(start) {
         if [OFFSETS_FILE_REFUSED, OFFSETS_IN_OLD_SHAPE].contains(&finding.kind) {
-            let running = |view: &'v View| {
-                view.coordinator(&file.group_id)
-                    .filter(|id| view.serves(id))
-            };
+            let running =
+                |view: &'v View| view.coordinator(&file.group_id).filter(|id| view.serves(id));
             finding.set_coordinator(view.and_then(running));
         }
     }
@@ -69,18 +63,12 @@ pub(super) fn check_file<'v>(
 /// Summarizes the range of fences across all files. Files without a fence are reported
 /// individually.
 pub(super) fn fences(volume: &Volume, view: &View) -> Option<Problem> {
-    let loaded: Vec<Fence> = volume
-        .groups
-        .iter()
-        .filter_map(|file| Some(file.content.loaded()?.fence))
-        .collect();
+    let loaded: Vec<Fence> =
+        volume.groups.iter().filter_map(|file| Some(file.content.loaded()?.fence)).collect();
     let fenced = || loaded.iter().filter(|fence| fence.is_set());
     let (low, high) = (fenced().min()?, fenced().max()?);
     let finding = Problem::new(FENCES_IN_ALL, "__consumer_offsets")
-        .with(
-            "stamped",
-            orrery_model::base::cast::u32_of(fenced().count()),
-        )
+        .with("stamped", orrery_model::base::cast::u32_of(fenced().count()))
         .with("files", orrery_model::base::cast::u32_of(loaded.len()))
         .with("low", format_fence(*low))
         .with("high", format_fence(*high))
@@ -94,10 +82,7 @@ pub(super) fn fence_ahead(volume: &Volume, view: &View, clock: &Clock) -> Option
         clock.written_ms(modified_ms) > Some(time_ms.saturating_add(PRECISION_MS))
     };
     let since_ms = clock.written_ms(volume.assignment_modified_ms)?;
-    let later = volume
-        .groups
-        .iter()
-        .filter(|file| is_after(file.modified_ms, since_ms));
+    let later = volume.groups.iter().filter(|file| is_after(file.modified_ms, since_ms));
     // A restored offsets file has a new time too. It disagrees with the other commits, or has
     // another epoch than an assignment that the controller itself has written, and no consumer rewrites it.
     let later = later.filter_map(|file| Some((file.content.loaded()?.fence, file.modified_ms)));
@@ -120,9 +105,7 @@ pub(super) fn outdated_assignment(view: &View, ahead: Fence) -> Problem {
             Problem::new(ASSIGNMENT_IGNORED, ASSIGNMENT).with_broker(&view.assignment().controller)
         }
     };
-    finding
-        .with("stamp", format_fence(ahead))
-        .with("assignment", format_fence(current_fence(view)))
+    finding.with("stamp", format_fence(ahead)).with("assignment", format_fence(current_fence(view)))
 }
 
 /// The fence that a broker on the accepted assignment writes.
@@ -214,10 +197,7 @@ impl KnownPartitions {
         };
         let unknown: Vec<&Committed> = offsets.offsets.iter().filter(is_unknown).collect();
         let first = unknown.iter().min_by_key(|committed| committed.at)?;
-        let items: Vec<&str> = unknown
-            .iter()
-            .map(|committed| committed.key.as_str())
-            .collect();
+        let items: Vec<&str> = unknown.iter().map(|committed| committed.key.as_str()).collect();
         let places = unknown.iter().filter_map(|committed| committed.place());
         let path = Path::root().member("offsets").member(&first.key);
         Some(
@@ -233,10 +213,7 @@ fn new_finding(kind: &'static Kind, file: &GroupFile) -> Problem {
     Problem::new(kind, &file.path).with_group(&file.group_id)
 }
 
-#[expect(
-    clippy::disallowed_fields,
-    reason = "the id of the key is the code of the error"
-)]
+#[expect(clippy::disallowed_fields, reason = "the id of the key is the code of the error")]
 fn is_byte_order_mark(error: &JsonError) -> bool {
     error.message.key.id == "json-byte-order-mark"
 }

@@ -52,10 +52,7 @@ impl Scanner {
 
     /// Sorts the findings added since the last call, and keeps those that the release of the brokers can have.
     pub fn sort(&mut self) {
-        let found = self
-            .found
-            .drain(..)
-            .filter(|one| one.kind.occurs_in(self.version));
+        let found = self.found.drain(..).filter(|one| one.kind.occurs_in(self.version));
         (self.sorted).add(found.map(|one| one.in_version(self.version)).collect());
     }
 
@@ -76,10 +73,7 @@ impl Scanner {
         }
         if let Some(view) = view {
             found.extend(offsets::fences(volume, view));
-            found.extend(
-                self.ahead
-                    .map(|fence| offsets::outdated_assignment(view, fence)),
-            );
+            found.extend(self.ahead.map(|fence| offsets::outdated_assignment(view, fence)));
             found.extend(activity::findings(volume, view, clock, extras));
             // An outdated file does not show which brokers are listed as dead now.
             if self.ahead.is_none() {

@@ -34,11 +34,7 @@ pub(super) fn findings(
         clock,
         slots,
         ordinals: ordinals(volume, view),
-        blocks: volume
-            .producer_ids
-            .iter()
-            .map(|file| (file.broker.as_str(), file))
-            .collect(),
+        blocks: volume.producer_ids.iter().map(|file| (file.broker.as_str(), file)).collect(),
     };
     let mut found = Vec::from_iter(context.check_unread_slots());
     for file in &volume.slots {
@@ -129,12 +125,7 @@ impl<'a> Context<'a> {
     }
 
     fn check_ongoing(&self, txn: SlotEntry<'_>) -> Option<Problem> {
-        let Transaction {
-            state,
-            ongoing_since_ms: since_ms,
-            timeout_ms,
-            ..
-        } = *txn.state;
+        let Transaction { state, ongoing_since_ms: since_ms, timeout_ms, .. } = *txn.state;
         if state != TransactionState::Ongoing {
             return None;
         }
@@ -145,17 +136,10 @@ impl<'a> Context<'a> {
         let age_ms = self.clock.age_ms(since_ms);
         let reaper_ms = i64::try_from(Config::default().reaper_ms).unwrap_or(i64::MAX);
         let is_overdue = age_ms > Some(i64::from(timeout_ms).saturating_add(reaper_ms));
-        let kind = if is_overdue {
-            TRANSACTION_OVERDUE
-        } else {
-            TRANSACTION_ONGOING
-        };
+        let kind = if is_overdue { TRANSACTION_OVERDUE } else { TRANSACTION_ONGOING };
         let finding = new_finding(kind, txn)
             .with("age", age_ms.map_or_else(|| "unknown".to_owned(), seconds))
-            .with(
-                "duration",
-                age_ms.map_or_else(Vec::new, |ms| age(ms.max(0).unsigned_abs())),
-            )
+            .with("duration", age_ms.map_or_else(Vec::new, |ms| age(ms.max(0).unsigned_abs())))
             .with("timeout", seconds(i64::from(timeout_ms)))
             .with_coordinator(self.coordinator(txn.id));
         let together =
@@ -260,10 +244,7 @@ impl<'a> Context<'a> {
         let mut found = Vec::new();
         let new_finding =
             |kind: &'static Kind| Problem::new(kind, &file.path).with_broker(&file.broker);
-        if self
-            .view
-            .is_some_and(|view| view.health(&file.broker).is_none())
-        {
+        if self.view.is_some_and(|view| view.health(&file.broker).is_none()) {
             found.push(new_finding(FENCES_OF_UNKNOWN_BROKER));
         }
         match &file.content {
@@ -272,20 +253,13 @@ impl<'a> Context<'a> {
                 found.push(new_finding(FILE_UNREADABLE).with("reason", reason.as_str()));
             }
             Content::Loaded(fences) => {
-                let invalid = fences
-                    .epochs
-                    .iter()
-                    .filter(|(key, _)| key.parse::<i64>().is_err());
+                let invalid = fences.epochs.iter().filter(|(key, _)| key.parse::<i64>().is_err());
                 let invalid: Vec<(&str, Pos)> =
                     invalid.map(|(key, (_, at))| (key.as_str(), *at)).collect();
                 if let Some((first, at)) = invalid.iter().min_by_key(|(_, at)| *at) {
                     let keys: Vec<&str> = invalid.iter().map(|(key, _)| *key).collect();
                     let path = Path::root().member(first);
-                    found.push(
-                        new_finding(FENCE_KEY_NOT_A_NUMBER)
-                            .at(&path, *at)
-                            .items(&keys),
-                    );
+                    found.push(new_finding(FENCE_KEY_NOT_A_NUMBER).at(&path, *at).items(&keys));
                 }
             }
             Content::Empty | Content::Directory => {}
@@ -300,19 +274,13 @@ impl<'a> Context<'a> {
     /// Reports slot files that are misnamed or beyond the number of slots.
     fn check_unread_slots(&self) -> impl Iterator<Item = Problem> {
         let last = self.slots.count.get() - 1;
-        let beyond = self
-            .volume
-            .slots
-            .iter()
-            .filter(move |file| file.slot > last);
+        let beyond = self.volume.slots.iter().filter(move |file| file.slot > last);
         let misnamed = self
             .volume
             .strays
             .iter()
             .filter(|stray| stray.kind == StrayKind::NoSlot && stray.problem.is_none());
-        let paths = beyond
-            .map(|file| &file.path)
-            .chain(misnamed.map(|stray| &stray.path));
+        let paths = beyond.map(|file| &file.path).chain(misnamed.map(|stray| &stray.path));
         paths.map(move |path| Problem::new(SLOT_NEVER_READ, path).with("last", last))
     }
 
@@ -334,9 +302,7 @@ impl<'a> Context<'a> {
 /// Maps node ids to broker ids, from the assignment first and then from block files.
 fn ordinals<'a>(volume: &'a Volume, view: Option<&'a View>) -> BTreeMap<i64, &'a str> {
     let rows = view.map(|view| view.brokers().ids()).unwrap_or_default();
-    let ids = rows
-        .iter()
-        .chain(volume.producer_ids.iter().map(|file| &file.broker));
+    let ids = rows.iter().chain(volume.producer_ids.iter().map(|file| &file.broker));
     let mut ordinals = BTreeMap::new();
     for id in ids {
         let number = node_id(id).parse().unwrap_or_default();
@@ -374,9 +340,7 @@ fn new_finding(kind: &'static Kind, txn: SlotEntry<'_>) -> Problem {
     if kind != TRANSACTION_GROUP_ELSEWHERE {
         finding.groups.clone_from(&txn.state.groups);
     }
-    finding
-        .at(&Path::root().member(txn.id), txn.state.at)
-        .with_transaction(txn.id)
+    finding.at(&Path::root().member(txn.id), txn.state.at).with_transaction(txn.id)
 }
 
 /// Lists partitions as `topic/partition`.
@@ -384,10 +348,7 @@ pub(super) fn partitions(topics: &[TopicPartitions]) -> Vec<String> {
     topics
         .iter()
         .flat_map(|topic| {
-            topic
-                .partitions
-                .iter()
-                .map(move |number| format!("{}/{number}", topic.topic))
+            topic.partitions.iter().map(move |number| format!("{}/{number}", topic.topic))
         })
         .collect()
 }
@@ -405,9 +366,7 @@ pub(crate) fn staged_offsets(volume: &Volume, clock: &Clock) -> Vec<(String, Str
         (view.as_ref())
             .is_some_and(|view| view.transaction_owner(id).broker == view.coordinator(group))
     });
-    together
-        .map(|(id, group)| (id.to_owned(), group.clone()))
-        .collect()
+    together.map(|(id, group)| (id.to_owned(), group.clone())).collect()
 }
 
 /// Every transaction in a slot that kaas reads.

@@ -19,15 +19,7 @@ pub fn of_coordinators(Input { judged, extras, .. }: Input<'_>, _: &mut Ignore) 
     Vec::from_iter(skewed_leaders(judged).or_else(|| skewed_groups(judged)))
 }
 
-pub fn of_groups(
-    Input {
-        whole,
-        judged,
-        extras,
-        ..
-    }: Input<'_>,
-    _: &mut Ignore,
-) -> Vec<Problem> {
+pub fn of_groups(Input { whole, judged, extras, .. }: Input<'_>, _: &mut Ignore) -> Vec<Problem> {
     let mut all = Vec::new();
     // Both maps are sorted by id, so one pass pairs their groups.
     let mut judged_groups = judged.groups.iter().peekable();
@@ -50,9 +42,7 @@ struct Spread {
 impl Spread {
     fn of(tables: &Tables, owners: impl Iterator<Item = u32>) -> Option<Self> {
         let (counts, running) = (tally(owners), tables.running_brokers());
-        let loads = running
-            .iter()
-            .map(|id| (counts.get(id).copied().unwrap_or_default(), *id));
+        let loads = running.iter().map(|id| (counts.get(id).copied().unwrap_or_default(), *id));
         Some(Self {
             most: loads.clone().max()?,
             fewest: loads.min()?,
@@ -95,10 +85,7 @@ fn skewed_groups(tables: &Tables) -> Option<Problem> {
     }
     let spread = Spread::of(
         tables,
-        tables
-            .groups
-            .values()
-            .filter_map(|group| tables.coordinator_of(group)),
+        tables.groups.values().filter_map(|group| tables.coordinator_of(group)),
     )?;
     let (most, broker) = spread.most;
     let (mean_of_others, skew) = match (spread.total - most).checked_div(spread.brokers - 1) {
@@ -127,10 +114,7 @@ fn skewed_groups(tables: &Tables) -> Option<Problem> {
 
 /// The broker's offsets partition with the most groups, and those groups.
 fn hottest_partition(tables: &Tables, broker: u32) -> Option<(u32, Vec<String>)> {
-    let coordinated = tables
-        .groups
-        .keys()
-        .filter(|id| tables.coordinator(id) == Some(broker));
+    let coordinated = tables.groups.keys().filter(|id| tables.coordinator(id) == Some(broker));
     let partition_of = |id: &String| Some(tables.offsets_partition(id)?.index);
     let counts = tally(coordinated.clone().filter_map(partition_of));
     let (partition, _) = counts.into_iter().max_by_key(|(_, count)| *count)?;
@@ -166,10 +150,8 @@ fn of_group(
 }
 
 fn mismatch(group: &Group, leader: Option<u32>) -> Option<Problem> {
-    let (reported, leader) = group
-        .coordinator
-        .zip(leader)
-        .filter(|(reported, leader)| reported != leader)?;
+    let (reported, leader) =
+        group.coordinator.zip(leader).filter(|(reported, leader)| reported != leader)?;
     let finding = Problem::in_tables(registry::COORDINATOR_MISMATCH, &group.at)
         .with_broker(&reported.to_string())
         .with("leader", leader.to_string())
@@ -188,14 +170,9 @@ fn unassigned(group: &Group) -> Option<Problem> {
         .filter_map(|row| Some((&row.at, row.partition.as_ref()?)))
         .filter(|(_, (topic, _))| topics.contains_key(topic))
         .collect();
-    let names = rows
-        .iter()
-        .map(|(_, (topic, index))| format!("{topic}-{index}"));
+    let names = rows.iter().map(|(_, (topic, index))| format!("{topic}-{index}"));
     let finding = Problem::in_tables(registry::PARTITIONS_UNASSIGNED, rows.first()?.0)
-        .in_parts(
-            rows.iter()
-                .map(|(_, (topic, index))| Subject::partition(topic, *index)),
-        )
+        .in_parts(rows.iter().map(|(_, (topic, index))| Subject::partition(topic, *index)))
         .with("count", u32_of(rows.len()))
         .with("items", listed(names));
     Some(finding)

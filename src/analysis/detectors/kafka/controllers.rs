@@ -17,14 +17,8 @@ pub fn subject(id: u32) -> Subject {
 }
 
 pub fn findings(Input { extras, .. }: Input<'_>, ignore: &mut Ignore) -> Vec<Problem> {
-    let manifest = Location {
-        file: MANIFEST.into(),
-        line: 1,
-    };
-    let at = extras
-        .quorum
-        .as_ref()
-        .map_or(&manifest, |quorum| &quorum.at);
+    let manifest = Location { file: MANIFEST.into(), line: 1 };
+    let at = extras.quorum.as_ref().map_or(&manifest, |quorum| &quorum.at);
     let lost = is_quorum_lost(extras).then(|| Problem::in_tables(registry::QUORUM_LOST, at));
     let behind = Controllers::of(extras).and_then(|controllers| {
         let mut ids = controllers.behind.clone();

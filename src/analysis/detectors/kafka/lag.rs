@@ -123,12 +123,7 @@ impl Lag {
                 &mut self.topics,
                 |other| other.lag,
                 lag,
-                || TopicLag {
-                    group_id: id.to_owned(),
-                    topic: topic.clone(),
-                    partitions,
-                    lag,
-                },
+                || TopicLag { group_id: id.to_owned(), topic: topic.clone(), partitions, lag },
             );
         }
         for (member, (partitions, lag)) in sums(group, |row| row.member.as_ref()) {
@@ -195,8 +190,7 @@ fn sums(
 pub(crate) fn most_lagging(tables: &Tables) -> Option<(&str, &Group, u64)> {
     let groups = tables.groups.iter().rev();
     let lags = groups.filter_map(|(id, group)| Some((id.as_str(), group, group.lag()?)));
-    lags.max_by_key(|(_, _, lag)| *lag)
-        .filter(|(_, _, lag)| *lag >= LAG_MIN)
+    lags.max_by_key(|(_, _, lag)| *lag).filter(|(_, _, lag)| *lag >= LAG_MIN)
 }
 
 /// Whether a group lags so much that one table cannot show it to be healthy.
@@ -210,16 +204,10 @@ pub(super) fn stopped(group: &Group) -> Option<Problem> {
         LAG_MIN.. => registry::STOPPED_GROUP_LAG,
         _ => registry::EMPTY_GROUP_LAG,
     };
-    let row = group
-        .offsets
-        .iter()
-        .find(|row| row.lag.is_some_and(|lag| lag > 0));
+    let row = group.offsets.iter().find(|row| row.lag.is_some_and(|lag| lag > 0));
     let finding = Problem::in_tables(kind, row.map_or(&group.at, |row| &row.at))
         .with("lag", lag)
-        .with(
-            "unknown",
-            group.partitions_without_lag().max(group.is_partial.into()),
-        );
+        .with("unknown", group.partitions_without_lag().max(group.is_partial.into()));
     Some(finding)
 }
 
@@ -242,9 +230,7 @@ pub(crate) fn without_commits(tables: &Tables) -> impl Iterator<Item = &String> 
     let is_unknown =
         |row: &Offset| row.partition.is_some() && row.lag.is_none() && row.end != Some(0);
     let groups = tables.groups.iter();
-    groups
-        .filter(move |(_, group)| group.offsets.iter().any(is_unknown))
-        .map(|(id, _)| id)
+    groups.filter(move |(_, group)| group.offsets.iter().any(is_unknown)).map(|(id, _)| id)
 }
 
 /// Whether one of its members has never committed, although its partitions have enough records for a large lag.
@@ -264,28 +250,17 @@ pub(super) fn skew(group: &Group) -> Option<Problem> {
         return None;
     }
     let mut topics = BTreeMap::<_, Vec<_>>::new();
-    for row in group
-        .offsets
-        .iter()
-        .filter(|row| row.member.is_some() || group.lacks_owners)
-    {
+    for row in group.offsets.iter().filter(|row| row.member.is_some() || group.lacks_owners) {
         if let (Some((topic, partition)), Some(lag)) = (&row.partition, row.lag) {
-            topics
-                .entry(topic)
-                .or_default()
-                .push((lag, (*partition, row)));
+            topics.entry(topic).or_default().push((lag, (*partition, row)));
         }
     }
-    let of_topics = topics
-        .into_iter()
-        .filter_map(|(topic, rows)| Some((topic, outlier(rows)?)));
+    let of_topics = topics.into_iter().filter_map(|(topic, rows)| Some((topic, outlier(rows)?)));
     if let Some((topic, ((partition, row), lags))) =
         of_topics.max_by_key(|(_, (_, lags))| lags.most)
     {
-        let owner = row
-            .member
-            .iter()
-            .map(|id| Message::new(keys::TABLES_LAG_OWNER).with("member", &**id));
+        let owner =
+            row.member.iter().map(|id| Message::new(keys::TABLES_LAG_OWNER).with("member", &**id));
         let finding = Problem::in_tables(registry::LAG_SKEWED, &row.at)
             .with("partition", format!("{topic}-{partition}"))
             .with("owner", Vec::from_iter(owner));
@@ -293,10 +268,7 @@ pub(super) fn skew(group: &Group) -> Option<Problem> {
     }
     let members = sums(group, |row| row.member.as_ref()).into_iter();
     let (member, lags) = outlier(members.map(|(id, (_, lag))| (lag, id)).collect())?;
-    let row = group
-        .offsets
-        .iter()
-        .find(|row| row.member.as_ref() == Some(member))?;
+    let row = group.offsets.iter().find(|row| row.member.as_ref() == Some(member))?;
     let finding = Problem::in_tables(registry::LAG_SKEWED, &row.at)
         .worded(keys::TABLES_SKEWED_MEMBER)
         .with("member", &**member);
@@ -356,19 +328,11 @@ pub fn states(Input { judged, extras, .. }: Input<'_>, ignore: &mut Ignore) -> V
         let message = Message::new(keys::TABLES_STALLED)
             .with("group", id.as_str())
             .with("duration", duration);
-        let detail = if group.is_stopped() {
-            Detail::None
-        } else {
-            Detail::Halted
-        };
+        let detail = if group.is_stopped() { Detail::None } else { Detail::Halted };
         Some(
-            Problem::of(
-                registry::CONSUMPTION_STOPPED,
-                Standing::Known,
-                sentence(message),
-            )
-            .with_group(id)
-            .detailed(detail),
+            Problem::of(registry::CONSUMPTION_STOPPED, Standing::Known, sentence(message))
+                .with_group(id)
+                .detailed(detail),
         )
     }));
     let ids = || lagging.iter().map(|(id, _)| id);
@@ -393,33 +357,17 @@ pub(super) fn before_start(group: &Group, extras: &Extras) -> Option<Problem> {
     let rows = Vec::from_iter(group.offsets.iter().filter_map(|row| {
         let place = row.partition.as_ref()?;
         // A member can commit and then delete what it has read between the calls of one snapshot.
-        let start = row.start.or_else(|| {
-            extras
-                .log_starts
-                .get(place)
-                .copied()
-                .filter(|_| group.is_stopped())
-        });
-        let count = start?
-            .checked_sub(row.committed?)
-            .filter(|count| *count > MARKER_LAG)?;
+        let start = row
+            .start
+            .or_else(|| extras.log_starts.get(place).copied().filter(|_| group.is_stopped()));
+        let count = start?.checked_sub(row.committed?).filter(|count| *count > MARKER_LAG)?;
         Some((&row.at, (&*place.0, place.1), count))
     }));
     let finding = Problem::in_tables(registry::OFFSET_BEFORE_START, rows.first()?.0)
-        .with(
-            "count",
-            rows.iter()
-                .map(|(.., count)| *count)
-                .fold(0, u64::saturating_add),
-        )
-        .with(
-            "items",
-            listed_partitions(rows.iter().map(|(_, place, _)| *place)),
-        );
+        .with("count", rows.iter().map(|(.., count)| *count).fold(0, u64::saturating_add))
+        .with("items", listed_partitions(rows.iter().map(|(_, place, _)| *place)));
     Some(
-        finding.in_parts(
-            rows.iter()
-                .map(|(_, (topic, index), _)| Subject::partition(topic, *index)),
-        ),
+        finding
+            .in_parts(rows.iter().map(|(_, (topic, index), _)| Subject::partition(topic, *index))),
     )
 }

@@ -18,23 +18,11 @@ pub fn check(tables: &Tables, has_groups: bool, limit: u64) -> Option<Problem> {
             .with("limit", limit.to_string())
             .with("count", u32_of(groups.clone().count()))
             .with("items", listed_groups(groups.clone().map(|(id, _)| id))?)
-            .with(
-                "lag",
-                groups
-                    .filter_map(|(_, group)| group.lag())
-                    .max()
-                    .unwrap_or_default(),
-            );
+            .with("lag", groups.filter_map(|(_, group)| group.lag()).max().unwrap_or_default());
         let open = tables.groups.iter().filter(|(_, group)| may_exceed(group));
-        Some(
-            problem
-                .headed(keys::GATE_CAUSE_LAG)
-                .about_each(Field::Group, open.map(|(id, _)| id)),
-        )
+        Some(problem.headed(keys::GATE_CAUSE_LAG).about_each(Field::Group, open.map(|(id, _)| id)))
     };
-    let exceeded = select(Standing::Worse, keys::GATE_LAG, &|group| {
-        group.lag() > Some(limit)
-    });
+    let exceeded = select(Standing::Worse, keys::GATE_LAG, &|group| group.lag() > Some(limit));
     if exceeded.is_none() && (!has_groups && !tables.has_all_groups || !tables.failures.is_empty())
     {
         let unknown = Problem::of(registry::LAG, Standing::Unknown, keys::GATE_NO_LAG);
@@ -46,10 +34,7 @@ pub fn check(tables: &Tables, has_groups: bool, limit: u64) -> Option<Problem> {
 /// Tells whether a group's lag may be above the limit.
 fn may_exceed(tables: &Tables, limit: u64) -> impl Fn(&Group) -> bool + use<> {
     // The tool prints no table for a group with neither offsets nor members.
-    let is_described = tables
-        .groups
-        .values()
-        .any(|group| !group.offsets.is_empty());
+    let is_described = tables.groups.values().any(|group| !group.offsets.is_empty());
     move |group| {
         let none = (is_described && group.is_unused()).then_some(0);
         largest_lag(group).or(none).is_none_or(|lag| lag > limit)

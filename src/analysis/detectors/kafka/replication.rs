@@ -26,18 +26,11 @@ pub fn of_offsets(Input { judged: tables, .. }: Input<'_>, _: &mut Ignore) -> Ve
 
 /// The findings about the remaining partitions, without those that are exempt.
 pub fn of_topics(
-    Input {
-        judged: tables,
-        replicas,
-        ..
-    }: Input<'_>,
+    Input { judged: tables, replicas, .. }: Input<'_>,
     ignore: &mut Ignore,
 ) -> Vec<Problem> {
     let is_reported = |partition: &Partition| {
-        let offsets = tables
-            .offsets_topic
-            .as_ref()
-            .filter(|_| partition.holds_offsets());
+        let offsets = tables.offsets_topic.as_ref().filter(|_| partition.holds_offsets());
         let described = offsets.and_then(|topic| topic.partition(partition.row.index));
         described.is_some_and(|row| row.is_unwritable() || missing(row).next().is_some())
     };
@@ -47,15 +40,9 @@ pub fn of_topics(
         Some(_) => Some(registry::PARTITION_OFFLINE),
         None => row.is_unwritable().then_some(registry::TOO_FEW_REPLICAS),
     };
-    let kinds = [
-        registry::PARTITION_OFFLINE,
-        registry::BELOW_MIN_ISR,
-        registry::TOO_FEW_REPLICAS,
-    ];
+    let kinds = [registry::PARTITION_OFFLINE, registry::BELOW_MIN_ISR, registry::TOO_FEW_REPLICAS];
     let found = kinds.map(|kind| {
-        let own = partitions
-            .clone()
-            .filter(|one| kind_of(&one.row) == Some(kind));
+        let own = partitions.clone().filter(|one| kind_of(&one.row) == Some(kind));
         unavailable(tables, kind, own.collect(), ignore)
     });
     found
@@ -77,10 +64,7 @@ fn reassignment(replicas: &Replicas, ignore: &mut Ignore) -> Option<Problem> {
     let roles = moving.iter().flat_map(|one| &one.roles);
     let targets = BTreeSet::from_iter(roles.flat_map(|roles| &roles.adding));
     let finding = Problem::in_tables(kind, &moving.first()?.row.at)
-        .with(
-            "items",
-            listed_partitions(moving.iter().map(|one| one.place())),
-        )
+        .with("items", listed_partitions(moving.iter().map(|one| one.place())))
         .with("count", u32_of(targets.len()))
         .with("brokers", listed(targets));
     Some(finding.in_parts(moving.into_iter().map(subject)))
@@ -88,19 +72,15 @@ fn reassignment(replicas: &Replicas, ignore: &mut Ignore) -> Option<Problem> {
 
 /// The missing replicas that would have to be exempt for a restart to begin.
 pub fn holds(problems: &[Problem], ignore: &mut Ignore) -> Vec<Subject> {
-    let subjects = problems
-        .iter()
-        .filter(|one| one.kind.lacks_replicas())
-        .flat_map(Problem::subjects);
+    let subjects =
+        problems.iter().filter(|one| one.kind.lacks_replicas()).flat_map(Problem::subjects);
     subjects.filter(|one| !ignore.exempt(one)).collect()
 }
 
 /// Like [`holds`], with a subject for each partition. The finding about replicas has only one for each topic and broker.
 pub fn failing(holds: &[Subject], replicas: &Replicas) -> Vec<Subject> {
-    let (mut all, of_topics): (BTreeSet<_>, BTreeSet<_>) = holds
-        .iter()
-        .cloned()
-        .partition(|subject| subject.partition_number().is_some());
+    let (mut all, of_topics): (BTreeSet<_>, BTreeSet<_>) =
+        holds.iter().cloned().partition(|subject| subject.partition_number().is_some());
     for one in &replicas.partitions {
         let held = missing(&one.row)
             .filter(|id| of_topics.contains(&subject_of_replicas(**id, Some(&one.topic))));
@@ -118,26 +98,17 @@ pub fn exempt_replicas(replicas: &Replicas, ignore: &Ignore) -> Vec<Vec<u32>> {
             let replica = Subject::of(Field::Broker, id.to_string()).in_partition(one.row.index);
             replica.of_kind(kind)
         });
-        let mut subjects = in_offsets
-            .into_iter()
-            .chain([subject_of_replica(id, one.place())]);
+        let mut subjects = in_offsets.into_iter().chain([subject_of_replica(id, one.place())]);
         subjects.any(|subject| ignore.covers(&subject))
     };
-    let of_partition = |one: &Partition| {
-        missing(&one.row)
-            .copied()
-            .filter(|id| is_exempt(one, *id))
-            .collect()
-    };
+    let of_partition =
+        |one: &Partition| missing(&one.row).copied().filter(|id| is_exempt(one, *id)).collect();
     replicas.partitions.iter().map(of_partition).collect()
 }
 
 /// The brokers that are seen to run: kcat lists them, or they are in sync for an online offsets partition.
 fn serving_brokers(tables: &Tables) -> BTreeSet<u32> {
-    let online = tables
-        .partitions()
-        .iter()
-        .filter(|row| row.leader.is_some());
+    let online = tables.partitions().iter().filter(|row| row.leader.is_some());
     match tables.listed_brokers.is_empty() {
         true => online.flat_map(|row| row.isr.iter().copied()).collect(),
         false => tables.listed_brokers.clone(),
@@ -156,10 +127,7 @@ fn unavailable(
     let mut finding = Problem::in_tables(kind, &partitions.first()?.row.at)
         .in_parts(partitions.iter().map(subject))
         .with("count", u32_of(partitions.len()))
-        .with(
-            "items",
-            listed_partitions(partitions.iter().map(|one| one.place())),
-        )
+        .with("items", listed_partitions(partitions.iter().map(|one| one.place())))
         .with("hosts", u32_of(brokers.len()))
         .with("brokers", listed(brokers))
         .with_last_in_sync(
@@ -198,9 +166,7 @@ pub fn subject_of_replica(broker: u32, (topic, partition): (&str, u32)) -> Subje
 /// Stands for a broker's replicas in one topic, or in all.
 pub fn subject_of_replicas(broker: u32, topic: Option<&str>) -> Subject {
     let subject = topic.map_or_else(Subject::default, |topic| Subject::of(Field::Topic, topic));
-    subject
-        .with(Field::Broker, broker.to_string())
-        .of_kind(registry::UNDER_REPLICATED)
+    subject.with(Field::Broker, broker.to_string()).of_kind(registry::UNDER_REPLICATED)
 }
 
 /// What is wrong with the replicas of an offsets partition.

@@ -23,11 +23,7 @@ const OFFSETS_RETENTION: &str = "offsets.retention.minutes";
 
 /// The values that are dangerous whatever they were before, in the topics that groups read. One finding has all topics with a value.
 pub fn findings(
-    Input {
-        judged: tables,
-        extras,
-        ..
-    }: Input<'_>,
+    Input { judged: tables, extras, .. }: Input<'_>,
     ignore: &mut Ignore,
 ) -> Vec<Problem> {
     let kind = registry::DANGEROUS_SETTING;
@@ -39,19 +35,11 @@ pub fn findings(
     let defaults = ["retention.ms", "unclean.leader.election.enable"].map(|field| {
         let each = brokers().filter_map(|(id, own)| {
             let (name, value) = default_of(field, own)?;
-            Some(BrokerDefault {
-                broker: *id,
-                name,
-                text: own.get(name)?,
-                value,
-            })
+            Some(BrokerDefault { broker: *id, name, text: own.get(name)?, value })
         });
         (field, Vec::from_iter(each))
     });
-    let offsets = tables
-        .offsets_topic
-        .iter()
-        .map(|topic| (&offsets_name, topic));
+    let offsets = tables.offsets_topic.iter().map(|topic| (&offsets_name, topic));
     for (name, topic) in offsets.chain(extras.topics.iter().filter(|(name, _)| read.contains(name)))
     {
         let settings = topic.settings().unwrap_or_default();
@@ -64,14 +52,12 @@ pub fn findings(
             // Retention would delete the offsets of a group that seldom commits.
             "cleanup.policy" => is_of_offsets && deletes,
             "unclean.leader.election.enable" => value == "true",
-            OFFSETS_RETENTION => value
-                .parse()
-                .is_ok_and(|minutes: u64| minutes < RETENTION_MS_MIN / 60_000),
+            OFFSETS_RETENTION => {
+                value.parse().is_ok_and(|minutes: u64| minutes < RETENTION_MS_MIN / 60_000)
+            }
             _ => false,
         };
-        let own = settings
-            .iter()
-            .map(|(field, value)| (*field, &**value, None));
+        let own = settings.iter().map(|(field, value)| (*field, &**value, None));
         let mut all = Vec::from_iter(own.filter(|(field, value, _)| is_dangerous(field, value)));
         // `kafka-topics` shows some defaults of the broker that answers, and none in minutes or hours.
         for (field, defaults) in &defaults {
@@ -80,15 +66,13 @@ pub fn findings(
                     |one: &BrokerDefault<'_>| one.name.ends_with(field) && one.text == *value;
                 !is_dangerous(field, value) && defaults.iter().any(is_shown)
             });
-            let risky = defaults
-                .iter()
-                .filter(|one| is_inherited && is_dangerous(field, &one.value));
+            let risky =
+                defaults.iter().filter(|one| is_inherited && is_dangerous(field, &one.value));
             all.extend(risky.map(|one| (one.name, one.text, Some(one.broker))));
         }
         for (id, own) in brokers().filter(|_| is_of_offsets) {
-            let value = own
-                .get(OFFSETS_RETENTION)
-                .filter(|value| is_dangerous(OFFSETS_RETENTION, value));
+            let value =
+                own.get(OFFSETS_RETENTION).filter(|value| is_dangerous(OFFSETS_RETENTION, value));
             all.extend(value.map(|value| (OFFSETS_RETENTION, &**value, Some(*id))));
         }
         all.retain(|_| !ignore.exempt(&subject(name)));
@@ -97,21 +81,19 @@ pub fn findings(
                 .map(|(field, value, id)| ((field, value.to_owned()), (name, &topic.at, id))),
         );
     }
-    let findings = grouped(found)
-        .into_iter()
-        .filter_map(|((field, value), rows)| {
-            let topics = BTreeSet::from_iter(rows.iter().map(|(name, ..)| *name));
-            let ids = BTreeSet::from_iter(rows.iter().filter_map(|(.., id)| *id));
-            let origin = counted(keys::TABLES_BROKER_DEFAULT, ids.len())
-                .map(|text| text.with("items", listed(ids)));
-            let finding = Problem::in_tables(kind, rows.first()?.1)
-                .with("field", field)
-                .with("number", value)
-                .with("count", u32_of(topics.len()))
-                .with("items", listed(&topics))
-                .with("rest", vec![origin.into_iter().fold(danger(field), then)]);
-            Some(finding.in_parts(topics.iter().map(|name| subject(name))))
-        });
+    let findings = grouped(found).into_iter().filter_map(|((field, value), rows)| {
+        let topics = BTreeSet::from_iter(rows.iter().map(|(name, ..)| *name));
+        let ids = BTreeSet::from_iter(rows.iter().filter_map(|(.., id)| *id));
+        let origin = counted(keys::TABLES_BROKER_DEFAULT, ids.len())
+            .map(|text| text.with("items", listed(ids)));
+        let finding = Problem::in_tables(kind, rows.first()?.1)
+            .with("field", field)
+            .with("number", value)
+            .with("count", u32_of(topics.len()))
+            .with("items", listed(&topics))
+            .with("rest", vec![origin.into_iter().fold(danger(field), then)]);
+        Some(finding.in_parts(topics.iter().map(|name| subject(name))))
+    });
     findings.collect()
 }
 

@@ -16,31 +16,19 @@ pub fn apply(mut answer: Answer, checked: Option<&Checked>, stated: Option<&Kind
         return answer;
     };
     let status = checked.status();
-    let with = |standing| {
-        checked
-            .problems
-            .iter()
-            .filter(move |one| one.standing == standing)
-    };
+    let with = |standing| checked.problems.iter().filter(move |one| one.standing == standing);
     let cause = match status {
         GateStatus::Failed => {
             let mut others = with(Standing::Worse).filter(|one| Some(one.kind) != stated);
             let is_stated = with(Standing::Worse).any(|one| Some(one.kind) == stated);
-            let cause = (!is_stated)
-                .then(|| others.next()?.headline.clone())
-                .flatten();
+            let cause = (!is_stated).then(|| others.next()?.headline.clone()).flatten();
             answer.limits.extend(others.map(|one| one.message.clone()));
             cause
         }
         GateStatus::Unknown => {
             // No sentence is printed twice.
             let said = Vec::from_iter(
-                answer
-                    .limits
-                    .iter()
-                    .chain(&answer.reason)
-                    .chain([&answer.conclusion])
-                    .cloned(),
+                answer.limits.iter().chain(&answer.reason).chain([&answer.conclusion]).cloned(),
             );
             answer.limits.extend(
                 with(Standing::Unknown)
@@ -56,10 +44,8 @@ pub fn apply(mut answer: Answer, checked: Option<&Checked>, stated: Option<&Kind
     };
     // A harm that no condition covers passes the gate, but with a warning.
     let is_harmful = answer.tone == Tone::Error;
-    let mut answer = answer.gated(
-        status,
-        cause.map(|cause| cause.with("conditions", checked.conditions.names())),
-    );
+    let mut answer = answer
+        .gated(status, cause.map(|cause| cause.with("conditions", checked.conditions.names())));
     if is_harmful && status == GateStatus::Passed {
         answer.tone = Tone::Warning;
     }

@@ -47,9 +47,7 @@ impl Incident<'_> {
                 _ => None,
             });
             if let Some(changes) = changes {
-                return self
-                    .of_offsets(kind, changes)
-                    .repaired_by(std::mem::take(&mut restore));
+                return self.of_offsets(kind, changes).repaired_by(std::mem::take(&mut restore));
             }
             let mut harm = of_problems(kind, &problems);
             harm.is_pressing |= stated.is_some_and(|stated| stated.is_like(kind));
@@ -63,10 +61,7 @@ impl Incident<'_> {
     fn restore_steps(&self) -> Vec<Step> {
         let is_early = !self.restore_steps.is_empty() && self.worse.open().any(can_move_groups);
         let again = is_early.then(|| Remedy::CompareWhenBack.step());
-        again
-            .into_iter()
-            .chain(self.restore_steps.clone())
-            .collect()
+        again.into_iter().chain(self.restore_steps.clone()).collect()
     }
 
     /// Whether one of the groups that have lost offsets had no members before the step.
@@ -102,10 +97,8 @@ impl Incident<'_> {
     fn is_reset(&self, problem: &Problem) -> bool {
         let is_left_out = |subject: &Subject| {
             self.restore.left_out.iter().any(|row| {
-                matches!(
-                    row.reason,
-                    Obstacle::LogTruncated | Obstacle::TopicRecreated
-                ) && subject.get(Field::Group) == Some(&row.group_id)
+                matches!(row.reason, Obstacle::LogTruncated | Obstacle::TopicRecreated)
+                    && subject.get(Field::Group) == Some(&row.group_id)
                     && subject.place() == Some((&row.topic, row.partition))
             })
         };
@@ -122,18 +115,13 @@ impl Incident<'_> {
         {
             answer.show_all_repairs();
             answer.advise_first(&Remedy::PauseRollout(rollout));
-            rollout
-                .partition
-                .inspect(|own| answer.advise(&Remedy::ResumeRollout(*own)));
+            rollout.partition.inspect(|own| answer.advise(&Remedy::ResumeRollout(*own)));
         }
     }
 }
 
 const fn can_move_groups(problem: &Problem) -> bool {
-    matches!(
-        problem.detail,
-        Detail::KaasBroker { .. } | Detail::Rollout(_)
-    )
+    matches!(problem.detail, Detail::KaasBroker { .. } | Detail::Rollout(_))
 }
 
 /// The harms of these problems, each with its repair.
@@ -146,29 +134,16 @@ pub fn of<'w>(problems: impl Iterator<Item = &'w Problem> + Clone) -> Vec<Harm> 
 
 /// The harms that the snapshots neither show nor rule out.
 pub fn suspected(worse: &Regressions) -> Vec<Harm> {
-    let doubtful = |harm| Harm {
-        tone: Tone::Warning,
-        urgency: Urgency::Check,
-        ..harm
-    };
-    of(worse.with(Standing::Unknown))
-        .into_iter()
-        .map(doubtful)
-        .collect()
+    let doubtful = |harm| Harm { tone: Tone::Warning, urgency: Urgency::Check, ..harm };
+    of(worse.with(Standing::Unknown)).into_iter().map(doubtful).collect()
 }
 
 /// The problem that a conclusion states: the first of those that have got worse and are most urgent.
 pub fn most_urgent(worse: &Regressions) -> Option<&Problem> {
     let kinds = by_kind(worse.with(Standing::Worse));
-    let harms = in_order_of_repair(
-        kinds
-            .iter()
-            .map(|(kind, _)| Harm::of(kind, Tone::Error, []))
-            .collect(),
-    );
-    let top = harms
-        .chunk_by(|one, next| one.urgency == next.urgency)
-        .next()?;
+    let harms =
+        in_order_of_repair(kinds.iter().map(|(kind, _)| Harm::of(kind, Tone::Error, [])).collect());
+    let top = harms.chunk_by(|one, next| one.urgency == next.urgency).next()?;
     let is_top = |(kind, _): &&(&Kind, _)| top.iter().any(|harm| harm.kinds == [kind.name]);
     kinds.iter().find(is_top)?.1.first().copied()
 }
@@ -183,9 +158,7 @@ fn by_kind<'w>(
     problems: impl Iterator<Item = &'w Problem>,
 ) -> Vec<(&'static Kind, Vec<&'w Problem>)> {
     let all = grouped(problems.filter_map(|problem| Some((problem.harm().heading?, problem))));
-    all.into_iter()
-        .filter_map(|(_, own)| Some((own.first()?.harm(), own)))
-        .collect()
+    all.into_iter().filter_map(|(_, own)| Some((own.first()?.harm(), own))).collect()
 }
 
 fn of_problems(kind: &Kind, problems: &[&Problem]) -> Harm {
@@ -195,10 +168,7 @@ fn of_problems(kind: &Kind, problems: &[&Problem]) -> Harm {
     };
     let facts = problems.iter().map(|one| one.message.clone());
     let names = grouped(problems.iter().map(|one| (one.kind.name, ())));
-    Harm {
-        kinds: names.into_iter().map(|(name, _)| name).collect(),
-        ..Harm::of(kind, tone, facts)
-    }
+    Harm { kinds: names.into_iter().map(|(name, _)| name).collect(), ..Harm::of(kind, tone, facts) }
 }
 
 /// The steps for the first of the `problems` of one kind. One step names every broker in `all` that is not back,
@@ -208,9 +178,8 @@ fn repair<'w>(problems: &[&Problem], all: impl Iterator<Item = &'w Problem>) -> 
         .filter(|problem| unsynced_broker(problem).is_some())
         .partition(|problem| matches!(problem.detail, Detail::KafkaBroker { .. }));
     let named = if absent.is_empty() { lagging } else { absent };
-    let unsynced = Vec::from_iter(BTreeSet::from_iter(
-        named.into_iter().filter_map(unsynced_broker),
-    ));
+    let unsynced =
+        Vec::from_iter(BTreeSet::from_iter(named.into_iter().filter_map(unsynced_broker)));
 
     let former = Vec::from_iter(problems.iter().flat_map(|problem| match &problem.detail {
         Detail::FormerReplicas(former) => former.clone(),
@@ -219,29 +188,20 @@ fn repair<'w>(problems: &[&Problem], all: impl Iterator<Item = &'w Problem>) -> 
     // Kafka's tool refuses a reassignment while another is running.
     if !former.is_empty() {
         let pasted = || {
-            Command::Reassign(if former.len() <= EDITS_MAX {
-                former.clone()
-            } else {
-                Vec::new()
-            })
+            Command::Reassign(if former.len() <= EDITS_MAX { former.clone() } else { Vec::new() })
         };
-        return Known {
-            command: Some(&|_| Some(pasted())),
-            ..Known::default()
-        }
-        .steps(registry::REPLICAS_REDUCED.steps);
+        return Known { command: Some(&|_| Some(pasted())), ..Known::default() }
+            .steps(registry::REPLICAS_REDUCED.steps);
     }
     let of_replicas = problems.iter().filter(|one| unsynced_broker(one).is_some());
     let throttles = of_replicas.flat_map(|one| one.facts().throttles);
     let throttles = grouped(throttles.map(|one| (one.topic.clone(), one))).into_iter();
     let throttles =
         throttles.filter_map(|(_, same)| Some(Remedy::RemoveThrottle(same.first()?).step()));
-    let mut each = problems
-        .iter()
-        .map(|problem| match unsynced_broker(problem) {
-            Some(_) => vec![Remedy::StartBrokers(unsynced.clone()).step()],
-            None => problem.steps(),
-        });
+    let mut each = problems.iter().map(|problem| match unsynced_broker(problem) {
+        Some(_) => vec![Remedy::StartBrokers(unsynced.clone()).step()],
+        None => problem.steps(),
+    });
     let mut first = each.next().unwrap_or_default();
     if each.any(|other| other != first) {
         first.push(Remedy::OtherProblems.step());
@@ -251,10 +211,7 @@ fn repair<'w>(problems: &[&Problem], all: impl Iterator<Item = &'w Problem>) -> 
 
 /// The Kafka broker that a comparison shows to be out of sync.
 fn unsynced_broker(problem: &Problem) -> Option<u32> {
-    let is_of_broker = matches!(
-        problem.detail,
-        Detail::KafkaBroker { .. } | Detail::Replicas(_)
-    );
+    let is_of_broker = matches!(problem.detail, Detail::KafkaBroker { .. } | Detail::Replicas(_));
     is_of_broker.then(|| problem.facts().out_of_sync.pop())?
 }
 

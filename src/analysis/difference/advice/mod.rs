@@ -44,11 +44,7 @@ pub fn answer(
         None => judged(incident, judgement, &request.ignore, describe),
     };
     // Every answer names the groups that may have skipped records, and its reason may have done so.
-    let said = answer
-        .harms
-        .iter()
-        .flat_map(|harm| &harm.facts)
-        .chain(&answer.reason);
+    let said = answer.harms.iter().flat_map(|harm| &harm.facts).chain(&answer.reason);
     let doubts = incident.worse.open().filter_map(|problem| {
         let choice = match problem.kind {
             kind if kind == registry::OFFSETS_AT_RISK => restore::choice(request),
@@ -66,11 +62,8 @@ pub fn answer(
     let is_shown = |problem: &&Problem| {
         request.fails_on_worse()
             || is_routine(problem.kind)
-            || [
-                registry::DANGEROUS_SETTING,
-                registry::UNEXPLAINED_DIFFERENCE,
-            ]
-            .contains(&problem.kind)
+            || [registry::DANGEROUS_SETTING, registry::UNEXPLAINED_DIFFERENCE]
+                .contains(&problem.kind)
     };
     let changes = worse::changes(incident.worse.with(Standing::Changed).filter(is_shown));
     answer.limits.splice(..0, doubts.into_iter().chain(changes));

@@ -45,11 +45,7 @@ impl Movement {
             groups,
             has_others: !diff.only_before.is_empty() || !diff.only_after.is_empty(),
             is_partial: !diff.gaps.is_empty(),
-            unserved: if diff.is_offsets_only {
-                [0, 0]
-            } else {
-                diff.unserved
-            },
+            unserved: if diff.is_offsets_only { [0, 0] } else { diff.unserved },
             causes: causes(moves),
         }
     }

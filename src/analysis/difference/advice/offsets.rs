@@ -19,12 +19,8 @@ pub fn harm(offsets: &OffsetDiff, restore: Vec<Step>) -> Option<(Answer, &'stati
     // The conclusion counts the lost offsets, or else those that moved back.
     let has_both = !lost.is_zero() && !reset.is_zero();
     let bound = |amount: Amount| amount.at_least_if(!offsets.not_compared.is_empty());
-    answer
-        .costs
-        .record(false, Metric::LostOffsets, [bound(lost)]);
-    answer
-        .costs
-        .record(has_both, Metric::ResetOffsets, [bound(reset)]);
+    answer.costs.record(false, Metric::LostOffsets, [bound(lost)]);
+    answer.costs.record(has_both, Metric::ResetOffsets, [bound(reset)]);
     if offsets.lost.is_empty() {
         answer.reason = Some(keys::OFFSETS_DIFF_RESET_ADVICE.into());
         return Some((answer, registry::OFFSET_RESET));

@@ -48,10 +48,7 @@ pub fn steps(restore: &Restore, request: &Request, has_changed_pods: bool) -> Ve
         running: running.map(ToString::to_string).collect(),
         groups: groups.iter().map(ToString::to_string).collect(),
         files: has_files.then(|| files(restore, request)),
-        resets: of_topics(whole, &recreated)
-            .into_iter()
-            .chain(partial)
-            .collect(),
+        resets: of_topics(whole, &recreated).into_iter().chain(partial).collect(),
         other_reset: of_topics(keys::DIFF_OR_RECREATED, &truncated)
             .filter(|_| !restore.has_topic_ids),
         needs_join: restore.needs_join.filter(|_| has_changed_pods),
@@ -81,10 +78,8 @@ pub fn written(
 /// How to restore the groups that are not cleared. Neither a redacted answer nor the page, which asks for times, has files for that.
 pub fn choice(request: &Request) -> Option<Message> {
     let directory = request.restore_directory.as_deref();
-    let script = format!(
-        "{}/{UNCLEARED}/{SCRIPT}",
-        directory.unwrap_or("DIR").trim_end_matches('/')
-    );
+    let script =
+        format!("{}/{UNCLEARED}/{SCRIPT}", directory.unwrap_or("DIR").trim_end_matches('/'));
     let choice = Message::new(keys::WORSE_NOT_CLEARED_CHOICE)
         .with("written", u32::from(directory.is_some()));
     (!request.asks_for_times && !request.is_redacted).then(|| choice.with("path", script))
@@ -111,10 +106,7 @@ fn left_out(restore: &Restore, reason: Obstacle) -> Vec<&LeftOut> {
 }
 
 const fn write(restore: &Restore, directory: String) -> Command {
-    Command::WriteRestore {
-        directory,
-        has_earlier: restore.has_earlier,
-    }
+    Command::WriteRestore { directory, has_earlier: restore.has_earlier }
 }
 
 fn files(restore: &Restore, request: &Request) -> Files {
@@ -132,25 +124,16 @@ fn files(restore: &Restore, request: &Request) -> Files {
 /// Resets these partitions, or their whole topics, to their first offsets.
 fn reset(rows: &[&LeftOut], to: ResetTo) -> Command {
     let command = |names: Option<(&str, &str)>, partitions| Command::Reset {
-        group: names
-            .map(|(id, _)| id.to_owned())
-            .filter(|id| id != UNNAMED_GROUP),
+        group: names.map(|(id, _)| id.to_owned()).filter(|id| id != UNNAMED_GROUP),
         topic: names.map(|(_, topic)| topic.to_owned()),
         partitions,
         to,
     };
-    let resets = grouped(
-        rows.iter()
-            .map(|row| ((&*row.group_id, &*row.topic), row.partition)),
-    );
+    let resets = grouped(rows.iter().map(|row| ((&*row.group_id, &*row.topic), row.partition)));
     match resets.len() {
         ..=RESETS_MAX => {
             let resets = resets.into_iter();
-            Command::All(
-                resets
-                    .map(|(names, own)| command(Some(names), own))
-                    .collect(),
-            )
+            Command::All(resets.map(|(names, own)| command(Some(names), own)).collect())
         }
         _ => command(None, Vec::new()),
     }
@@ -171,8 +154,6 @@ fn partitions<'r>(rows: &[&'r LeftOut]) -> Vec<(&'r str, String)> {
 
 /// Lists topics or partitions with their groups. `None` without any.
 fn naming(key: Key, items: Vec<(&str, impl Display)>) -> Option<Message> {
-    let items = items
-        .into_iter()
-        .map(|(group, name)| format!("{name} ({})", quoted(group)));
+    let items = items.into_iter().map(|(group, name)| format!("{name} ({})", quoted(group)));
     Message::new(key).naming("items", listed(items))
 }

@@ -67,9 +67,7 @@ fn of_trends(groups: &[GroupLag], reversed: bool) -> Answer {
     if worst.trend() == Trend::Stalled {
         let steps = Known::default().steps(registry::CONSUMPTION_STOPPED.steps);
         answer.steps.extend(
-            Harm::of(registry::CONSUMPTION_STOPPED, Tone::Error, [])
-                .repaired_by(steps)
-                .steps,
+            Harm::of(registry::CONSUMPTION_STOPPED, Tone::Error, []).repaired_by(steps).steps,
         );
     }
     answer

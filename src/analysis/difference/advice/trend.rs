@@ -35,9 +35,7 @@ pub fn text(group: &GroupLag) -> Message {
         (keys::TABLES_TREND_FORMER_TOPICS, partitions.unsubscribed),
     ] {
         if count > 0 && group.total.is_some() {
-            text = Message::new(key)
-                .with("count", count)
-                .with("trend", vec![text]);
+            text = Message::new(key).with("count", count).with("trend", vec![text]);
         }
     }
     text.with("group", group.id.as_str())

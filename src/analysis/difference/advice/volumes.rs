@@ -58,10 +58,7 @@ pub fn answer(
         answer.notes.extend_from_slice(&movement.causes);
     } else {
         let is_partial = movement.is_partial || !offsets.not_compared.is_empty();
-        costs.add(
-            Metric::LostOrResetOffsets,
-            [share(0, offsets.compared, is_partial)],
-        );
+        costs.add(Metric::LostOrResetOffsets, [share(0, offsets.compared, is_partial)]);
     }
     let [_, unserved] = movement.unserved;
     let shows_unserved = unserved > 0 && (is_about_offsets || !movement.has_outage());

@@ -25,9 +25,7 @@ pub fn answer(worse: &Regressions, ignore: &Ignore, describe: impl FnOnce() -> A
     let mut gaps = worse.coverage.missing.iter().cloned();
     let mut answer = Answer::new(Tone::Warning, keys::WORSE_UNKNOWN);
     // A broker that does not answer makes other tools fail too.
-    let cause_of_gaps = worse
-        .open()
-        .find(|one| one.kind == registry::SETTINGS_UNREAD);
+    let cause_of_gaps = worse.open().find(|one| one.kind == registry::SETTINGS_UNREAD);
     if let Some(problem) = harms::most_urgent(worse) {
         answer = of_harm(worse, problem, describe);
     } else if cause_of_gaps.is_none()
@@ -49,11 +47,7 @@ pub fn answer(worse: &Regressions, ignore: &Ignore, describe: impl FnOnce() -> A
         let ignored = u32::from(ignore.has_exempted());
         let changes = worse.with(Standing::Changed);
         let (routine, to_review): (Vec<_>, Vec<_>) = changes.partition(|one| is_routine(one.kind));
-        let which = if routine.is_empty() {
-            "nothing"
-        } else {
-            "routine"
-        };
+        let which = if routine.is_empty() { "nothing" } else { "routine" };
         answer.conclusion = Message::new(keys::WORSE_PASSED)
             .with("which", which)
             .with("ignored", ignored)
@@ -61,9 +55,7 @@ pub fn answer(worse: &Regressions, ignore: &Ignore, describe: impl FnOnce() -> A
             .with("count", u32_of(to_review.len()));
         let follower = |id: &u32| Message::new(keys::WORSE_FOLLOWER).with("broker", id.to_string());
         let read = worse.coverage.read.iter().cloned();
-        answer.reason = read
-            .chain(worse.followers.iter().map(follower))
-            .reduce(then);
+        answer.reason = read.chain(worse.followers.iter().map(follower)).reduce(then);
         answer.limits.extend_from_slice(&worse.limits);
         answer.limits.extend_from_slice(&worse.unseen);
     }
@@ -82,14 +74,10 @@ pub fn changes<'w>(changes: impl Iterator<Item = &'w Problem>) -> Vec<Message> {
     all.extend(by_code(keys::WORSE_MORE_CHANGES, changes));
     let kinds = grouped(routine.into_iter().map(|one| (one.kind.name, ())));
     let counts = kinds.into_iter().map(|(kind, each)| {
-        Message::new(keys::WORSE_ROUTINE_KIND)
-            .with("which", kind)
-            .with("count", u32_of(each.len()))
+        Message::new(keys::WORSE_ROUTINE_KIND).with("which", kind).with("count", u32_of(each.len()))
     });
     let counts = counts.reduce(|first, rest| {
-        Message::new(keys::WORSE_ROUTINE_PAIR)
-            .with("first", vec![first])
-            .with("rest", vec![rest])
+        Message::new(keys::WORSE_ROUTINE_PAIR).with("first", vec![first]).with("rest", vec![rest])
     });
     all.extend(counts.map(|counts| Message::new(keys::WORSE_ROUTINE).with("rest", vec![counts])));
     all
@@ -107,10 +95,7 @@ pub fn of_harm(
         // Scripts get the figures of harmed offsets, whichever harm is the conclusion.
         if worse.with(Standing::Worse).any(is_of_offsets) {
             let costs = describe().costs;
-            answer
-                .costs
-                .hidden_rows
-                .extend(costs.rows.into_iter().chain(costs.hidden_rows));
+            answer.costs.hidden_rows.extend(costs.rows.into_iter().chain(costs.hidden_rows));
         }
         return answer;
     }
@@ -143,25 +128,19 @@ pub fn not_ready(worse: &Regressions) -> Answer {
     // The reason is not printed twice.
     let others = others.filter(|text| Some(text) != answer.reason.as_ref());
     answer.limits = others.take(NAMES_SHOWN).collect();
-    answer = answer.with_harms(harms::of(
-        worse.problems.iter().filter(|one| !harms::is_doubt(one)),
-    ));
+    answer =
+        answer.with_harms(harms::of(worse.problems.iter().filter(|one| !harms::is_doubt(one))));
     if worse.lacks_input() {
         answer.steps.clear();
         return answer;
     }
     let subjects = worse.problems.iter().flat_map(Problem::subjects);
-    let each = worse
-        .problems
-        .iter()
-        .flat_map(Problem::subjects_by_partition);
+    let each = worse.problems.iter().flat_map(Problem::subjects_by_partition);
     answer.accepting(&by_partition(each.collect()).unwrap_or_else(|| subjects.collect()))
 }
 
 fn of_problem(worse: &Regressions, problem: &Problem) -> Answer {
-    let peers = worse
-        .with(problem.standing)
-        .filter(|other| other.kind == problem.kind);
+    let peers = worse.with(problem.standing).filter(|other| other.kind == problem.kind);
     let names = BTreeSet::from_iter(peers.clone().filter_map(|one| one.name.as_ref()));
     let conclusion = if names.len() > 1 && problem.standing == Standing::Worse {
         let several = Message::new(keys::WORSE_SEVERAL)
@@ -171,23 +150,15 @@ fn of_problem(worse: &Regressions, problem: &Problem) -> Answer {
         Some(several)
     } else if problem.is_finding {
         // The headline of findings has no names to redact.
-        worst_problem(
-            &Vec::from_iter(peers.filter(|one| one.is_finding).cloned()),
-            &[],
-        )
-        .map(|worst| worst.message())
+        worst_problem(&Vec::from_iter(peers.filter(|one| one.is_finding).cloned()), &[])
+            .map(|worst| worst.message())
     } else {
         problem.headline.clone()
     };
-    let mut answer = Answer::new(
-        Tone::Error,
-        conclusion.unwrap_or(keys::WORSE_UNKNOWN.into()),
-    );
+    let mut answer = Answer::new(Tone::Error, conclusion.unwrap_or(keys::WORSE_UNKNOWN.into()));
     answer.reason = Some(problem.message.clone());
     if problem.kind.lacks_replicas() {
-        answer
-            .limits
-            .extend(listing(keys::VERDICT_AFFECTED_GROUPS, &problem.groups));
+        answer.limits.extend(listing(keys::VERDICT_AFFECTED_GROUPS, &problem.groups));
     }
     if let Detail::Lag { flow, .. } = problem.detail {
         for (metric, count) in [

@@ -83,14 +83,12 @@ impl Overview {
         };
         let (mut answer, judgement, offsets, restore, moves);
         let [before, after] = match copies.copies {
-            Copies::Volumes([before, after]) => [
-                Snapshot::of_volume(before, old),
-                Snapshot::of_volume(after, new),
-            ],
-            Copies::Tables([before, after]) => [
-                Snapshot::of_tables(before, old),
-                Snapshot::of_tables(after, new),
-            ],
+            Copies::Volumes([before, after]) => {
+                [Snapshot::of_volume(before, old), Snapshot::of_volume(after, new)]
+            }
+            Copies::Tables([before, after]) => {
+                [Snapshot::of_tables(before, old), Snapshot::of_tables(after, new)]
+            }
         };
         let evidence = Evidence {
             interval_ms: given.interval_ms,
@@ -117,15 +115,9 @@ impl Overview {
         let is_order_known = copies.is_reversed().is_some();
         let needs_time = match copies.copies {
             Copies::Volumes(_) => new.time.or(given.now).is_none() && status == GateStatus::Passed,
-            Copies::Tables(_) => worse.open().any(|problem| {
-                matches!(
-                    problem.detail,
-                    Detail::Lag {
-                        needs_interval: true,
-                        ..
-                    }
-                )
-            }),
+            Copies::Tables(_) => worse
+                .open()
+                .any(|problem| matches!(problem.detail, Detail::Lag { needs_interval: true, .. })),
         };
         let is_sure =
             is_order_known && !needs_time && worse.with(Standing::Changed).next().is_none();
@@ -151,17 +143,11 @@ impl Overview {
         let mut blockages = Vec::new();
         if let Copies::Tables([before, after]) = copies.copies {
             let (before, after) = (Replicas::of(before, old), Replicas::of(after, new));
-            let offline = before
-                .partitions
-                .iter()
-                .filter(|one| one.row.leader.is_none());
+            let offline = before.partitions.iter().filter(|one| one.row.leader.is_none());
             let known = BTreeSet::from_iter(offline.map(|one| one.place()));
             blockages = Blockage::leaderless(&after, |one| !known.contains(&one.place()));
             statements.extend(brokers.map(|_| {
-                running(
-                    after.running.len(),
-                    after.brokers.union(&before.brokers).count(),
-                )
+                running(after.running.len(), after.brokers.union(&before.brokers).count())
             }));
         } else if let Some(Panel { rows, .. }) = brokers {
             let alive = rows.iter().filter(|row| row.after.state == State::Alive);
@@ -199,11 +185,7 @@ impl Overview {
 
 fn diagnosed(worse: &Regressions, answer: &Answer) -> Diagnosed {
     let mut all = Diagnosed::default();
-    for (rank, problem) in most_urgent(worse)
-        .into_iter()
-        .chain(worse.open())
-        .enumerate()
-    {
+    for (rank, problem) in most_urgent(worse).into_iter().chain(worse.open()).enumerate() {
         let subjects = problem.subjects();
         let named = |field| subjects.iter().filter_map(move |one| one.get(field));
         if rank == 0 {
@@ -214,10 +196,8 @@ fn diagnosed(worse: &Regressions, answer: &Answer) -> Diagnosed {
         let Some(harm) = own.or(answer.harms.first().filter(|_| rank == 0)) else {
             continue;
         };
-        for (field, marked) in [
-            (Field::Group, &mut all.groups),
-            (Field::Broker, &mut all.brokers),
-        ] {
+        for (field, marked) in [(Field::Group, &mut all.groups), (Field::Broker, &mut all.brokers)]
+        {
             for id in named(field) {
                 (marked.entry(id.to_owned())).or_insert_with(|| (harm.tone, harm.label.clone()));
             }
@@ -233,24 +213,12 @@ fn statements(worse: &Regressions, offsets: &OffsetDiff, harms: &[Harm]) -> Vec<
     let mut all = Vec::new();
     for (status, is_told, tone, key) in [
         (Standing::Worse, true, Tone::Error, keys::COPIES_WORSE),
-        (
-            Standing::Unknown,
-            is_doubt_told,
-            Tone::Warning,
-            keys::COPIES_UNKNOWN,
-        ),
-        (
-            Standing::Changed,
-            false,
-            Tone::Neutral,
-            keys::COPIES_CHANGED,
-        ),
+        (Standing::Unknown, is_doubt_told, Tone::Warning, keys::COPIES_UNKNOWN),
+        (Standing::Changed, false, Tone::Neutral, keys::COPIES_CHANGED),
         (Standing::Known, false, Tone::Neutral, keys::COPIES_KNOWN),
     ] {
-        let untold = worse
-            .with(status)
-            .skip(is_told.into())
-            .filter(|one| one.kind.stage != Stage::Offsets);
+        let untold =
+            worse.with(status).skip(is_told.into()).filter(|one| one.kind.stage != Stage::Offsets);
         let items = untold.map(|one| one.message.clone());
         // No sentence is shown twice.
         let is_listed = |text: &Message| harms.iter().any(|harm| harm.facts.contains(text));
@@ -258,11 +226,7 @@ fn statements(worse: &Regressions, offsets: &OffsetDiff, harms: &[Harm]) -> Vec<
         all.extend(counted(key, items.len()).map(|title| Statement { tone, title, items }));
     }
     // After a loss, a higher offset may follow a skip.
-    let tone = if offsets.lost.is_empty() {
-        Tone::Ok
-    } else {
-        Tone::Neutral
-    };
+    let tone = if offsets.lost.is_empty() { Tone::Ok } else { Tone::Neutral };
     let items = Vec::new();
     let kept = counted(keys::COPIES_KEPT, offsets.kept);
     all.extend(kept.map(|title| Statement { tone, title, items }));
@@ -272,11 +236,7 @@ fn statements(worse: &Regressions, offsets: &OffsetDiff, harms: &[Harm]) -> Vec<
 fn running(count: usize, total: usize) -> Statement {
     let title = Message::new(keys::COPIES_RUNNING).with("count", u64_of(count));
     Statement {
-        tone: if count < total {
-            Tone::Warning
-        } else {
-            Tone::Ok
-        },
+        tone: if count < total { Tone::Warning } else { Tone::Ok },
         title: title.with("total", u64_of(total)),
         items: Vec::new(),
     }

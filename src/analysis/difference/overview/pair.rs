@@ -44,10 +44,9 @@ impl Pair<'_> {
         let [old, new] = self.extras;
         old.require_same_release(new).is_ok()
             && match self.copies {
-                Copies::Volumes([one, other]) => one
-                    .groups
-                    .iter()
-                    .any(|file| other.file_of(&file.group_id).is_some()),
+                Copies::Volumes([one, other]) => {
+                    one.groups.iter().any(|file| other.file_of(&file.group_id).is_some())
+                }
                 Copies::Tables(both @ [one, other]) => {
                     one.groups.keys().any(|id| other.groups.contains_key(id))
                         && !self.is_one_set()
@@ -85,10 +84,9 @@ impl Pair<'_> {
     /// When each snapshot was taken or, failing that, last written to.
     pub(super) fn times(self, now: Option<WallTime>) -> [Message; 2] {
         let (kind, [first, second]) = match self.copies {
-            Copies::Volumes(pair) => (
-                "written",
-                pair.map(|volume| Clock::of(volume, None).snapshot_ms),
-            ),
+            Copies::Volumes(pair) => {
+                ("written", pair.map(|volume| Clock::of(volume, None).snapshot_ms))
+            }
             Copies::Tables(pair) => ("taken", pair.map(time_ms)),
         };
         let [then, copied] = self.extras.map(|extras| extras.time);

@@ -123,20 +123,12 @@ impl Source<'_> {
                 let mut rows = column(rows, topic, |row| row.lag);
                 let growth = |row: &Row| row.after.value?.checked_sub(row.before.value?);
                 rows.sort_by_key(|row| Reverse(growth(row)));
-                let least = rows
-                    .first()
-                    .and_then(growth)
-                    .unwrap_or(1)
-                    .clamp(1, WAITING_MIN);
-                for row in rows
-                    .iter_mut()
-                    .filter(|row| growth(row).is_some_and(|rise| rise >= least))
+                let least = rows.first().and_then(growth).unwrap_or(1).clamp(1, WAITING_MIN);
+                for row in
+                    rows.iter_mut().filter(|row| growth(row).is_some_and(|rise| rise >= least))
                 {
-                    row.tone = Some(if *status == Standing::Worse {
-                        Tone::Error
-                    } else {
-                        Tone::Warning
-                    });
+                    row.tone =
+                        Some(if *status == Standing::Worse { Tone::Error } else { Tone::Warning });
                 }
                 rows
             }
@@ -165,11 +157,7 @@ impl Source<'_> {
         let changes = self.offsets.lost.iter().chain(&self.offsets.reset);
         let changes = changes.filter(|change| &*change.group_id == id);
         let harmed = BTreeSet::from_iter(changes.map(|change| (&*change.topic, change.partition)));
-        let left_out = self
-            .restore
-            .left_out
-            .iter()
-            .filter(|row| &*row.group_id == id);
+        let left_out = self.restore.left_out.iter().filter(|row| &*row.group_id == id);
         let left_out = BTreeSet::from_iter(left_out.map(|row| (&*row.topic, row.partition)));
         let may_have_skipped =
             self.offsets.has_lost(id) && self.restore.groups.iter().any(|group| &*group.id == id);
@@ -203,12 +191,7 @@ impl Source<'_> {
                 [&old, &new].map(|all| all.get(id).copied().unwrap_or_default());
             after.state = blamed.get(id).copied().flatten().unwrap_or(after.state);
             let tone = blamed.get(id).map(|_| Tone::Warning);
-            rows.push(Row {
-                name: id.clone(),
-                before,
-                after,
-                tone,
-            });
+            rows.push(Row { name: id.clone(), before, after, tone });
         }
         rows.sort_by_key(|row| row.name.len());
         rows
@@ -219,16 +202,14 @@ impl Source<'_> {
 fn blamed(problem: &Problem) -> Option<(String, Option<State>)> {
     let id = problem.broker().filter(|_| !problem.is_finding)?;
     Some(match problem.detail {
-        Detail::KaasBroker { health, .. } => (
-            id.to_owned(),
-            (health == Some(Health::Alive)).then_some(State::Frozen),
-        ),
+        Detail::KaasBroker { health, .. } => {
+            (id.to_owned(), (health == Some(Health::Alive)).then_some(State::Frozen))
+        }
         Detail::KafkaBroker { .. } => (kafka_name(id.parse().ok()?), None),
         Detail::Replicas(_) => (kafka_name(id.parse().ok()?), Some(State::OutOfSync)),
-        _ if problem.is_about_activity() => (
-            id.to_owned(),
-            problem.kind.suspects_freeze().then_some(State::Frozen),
-        ),
+        _ if problem.is_about_activity() => {
+            (id.to_owned(), problem.kind.suspects_freeze().then_some(State::Frozen))
+        }
         _ => return None,
     })
 }
@@ -240,12 +221,7 @@ fn partition(((topic, index), values): ((&str, u32), [Option<u64>; 2])) -> Row {
 fn row(name: &str, values: [Option<u64>; 2]) -> Row {
     let state = State::Unknown;
     let [before, after] = values.map(|value| Cell { value, state });
-    Row {
-        name: shown(name),
-        before,
-        after,
-        tone: None,
-    }
+    Row { name: shown(name), before, after, tone: None }
 }
 
 fn column<'t>(

@@ -50,22 +50,10 @@ fn cause(reason: Key) -> Cause {
         (keys::MOVE_HOME_DOWN, LEFT),
         (keys::MOVE_ALTERNATE_DOWN, LEFT),
         (keys::MOVE_HOME_BACK, (keys::MOVED_BACK, &["broker"])),
-        (
-            keys::MOVE_ALTERNATES_CHANGED,
-            (keys::MOVED_ALTERNATES, &["slot", "alive", "before"]),
-        ),
-        (
-            keys::MOVE_ALTERNATES_OTHERS,
-            (keys::MOVED_ALTERNATES_OTHERS, &["slot"]),
-        ),
-        (
-            keys::MOVE_ROWS_CHANGED,
-            (keys::MOVED_ROWS, &["before", "after"]),
-        ),
-        (
-            keys::MOVE_DIVISOR_CHANGED,
-            (keys::MOVED_DIVISOR, &["before", "after"]),
-        ),
+        (keys::MOVE_ALTERNATES_CHANGED, (keys::MOVED_ALTERNATES, &["slot", "alive", "before"])),
+        (keys::MOVE_ALTERNATES_OTHERS, (keys::MOVED_ALTERNATES_OTHERS, &["slot"])),
+        (keys::MOVE_ROWS_CHANGED, (keys::MOVED_ROWS, &["before", "after"])),
+        (keys::MOVE_DIVISOR_CHANGED, (keys::MOVED_DIVISOR, &["before", "after"])),
         (keys::MOVE_ENTRY_CHANGED, (keys::MOVED_ENTRY_CHANGED, &[])),
         (keys::MOVE_ENTRY_LOST, (keys::MOVED_ENTRY_LOST, &[])),
         (keys::MOVE_ENTRY_DIFFERS, (keys::MOVED_ENTRY_DIFFERS, &[])),

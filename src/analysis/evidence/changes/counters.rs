@@ -39,11 +39,7 @@ impl Counters {
             *highest = end.max(*highest);
         }
         for (place, end) in ends {
-            if self
-                .ends
-                .insert(place.clone(), end)
-                .is_some_and(|last| last > end)
-            {
+            if self.ends.insert(place.clone(), end).is_some_and(|last| last > end) {
                 self.shortened.insert(place.clone());
             }
         }
@@ -93,28 +89,18 @@ impl Counters {
     /// Without its file, a broker starts at block 0.
     fn add_producer_ids(&mut self, volume: &Volume, extras: &Extras) {
         let files = volume.producer_ids.iter();
-        let blocks = BTreeMap::from_iter(files.map(|file| {
-            (
-                &file.broker,
-                file.content.loaded().map(|ids| ids.next_block),
-            )
-        }));
+        let blocks = BTreeMap::from_iter(
+            files.map(|file| (&file.broker, file.content.loaded().map(|ids| ids.next_block))),
+        );
         let has_all_files =
             volume.gaps().is_empty() && (extras.time.is_some() || !blocks.is_empty());
         for (id, &last) in &self.blocks {
-            let block = blocks
-                .get(id)
-                .copied()
-                .unwrap_or(has_all_files.then_some(0));
+            let block = blocks.get(id).copied().unwrap_or(has_all_files.then_some(0));
             if let Some(block) = block.filter(|block| *block < last) {
                 self.reset_blocks.entry(id.clone()).or_insert([last, block]);
             }
         }
-        self.blocks.extend(
-            blocks
-                .into_iter()
-                .filter_map(|(id, block)| Some((id.clone(), block?))),
-        );
+        self.blocks.extend(blocks.into_iter().filter_map(|(id, block)| Some((id.clone(), block?))));
     }
 
     /// Whether the log has become shorter, or its topic was created again.
@@ -123,9 +109,7 @@ impl Counters {
     }
 
     pub fn damaged_logs(&self) -> impl Iterator<Item = &Partition> {
-        self.ends
-            .keys()
-            .filter(|place| self.has_lost_records(place))
+        self.ends.keys().filter(|place| self.has_lost_records(place))
     }
 
     /// Whether the topic has a new id.
@@ -135,10 +119,7 @@ impl Counters {
 
     /// The partitions of a topic whose log has become shorter.
     pub fn shortened_in<'c>(&'c self, topic: &'c str) -> impl Iterator<Item = u32> + 'c {
-        let own = self
-            .shortened
-            .iter()
-            .filter(move |(name, _)| **name == *topic);
+        let own = self.shortened.iter().filter(move |(name, _)| **name == *topic);
         own.map(|(_, partition)| *partition)
     }
 }

@@ -43,10 +43,7 @@ impl Backlog {
     /// How many records the group can have read by this time. An unknown pace explains none.
     fn readable_by(&self, now_ms: Option<i64>) -> Option<u64> {
         let (committed, origin_ms) = self.origin;
-        let read = self
-            .committed
-            .saturating_sub(committed)
-            .saturating_mul(PACE_MARGIN);
+        let read = self.committed.saturating_sub(committed).saturating_mul(PACE_MARGIN);
         read.saturating_mul(now_ms?.abs_diff(self.time_ms?))
             .checked_div(self.time_ms?.abs_diff(origin_ms?))
     }
@@ -79,25 +76,15 @@ impl Deletions {
                 };
                 // A member can commit and then delete what it has read between the calls of one snapshot.
                 let is_owned = row.member.is_some() || hides_owners(group);
-                let start = extras
-                    .log_starts
-                    .get(place)
-                    .filter(|_| !is_owned)
-                    .or(self.starts.get(place));
-                let was_readable = self
-                    .former_starts
-                    .get(place)
-                    .is_some_and(|former| *former <= committed);
+                let start =
+                    extras.log_starts.get(place).filter(|_| !is_owned).or(self.starts.get(place));
+                let was_readable =
+                    self.former_starts.get(place).is_some_and(|former| *former <= committed);
                 let count = start.map_or(0, |start| start.saturating_sub(committed));
                 if was_readable && count > MARKER_LAG {
-                    let proofs = self
-                        .unread
-                        .entry((id.as_str().into(), topic.clone()))
-                        .or_default();
-                    proofs
-                        .entry(Proof::Offset)
-                        .or_default()
-                        .insert(*index, count);
+                    let proofs =
+                        self.unread.entry((id.as_str().into(), topic.clone())).or_default();
+                    proofs.entry(Proof::Offset).or_default().insert(*index, count);
                 }
             }
         }
@@ -106,11 +93,8 @@ impl Deletions {
             let count = start.map_or(0, |start| start.saturating_sub(backlog.first));
             let now_ms = tables.groups.get(&**id).and_then(|group| group.time_ms);
             if count >= LAG_MIN && backlog.readable_by(now_ms).is_none_or(|read| count > read) {
-                let proof = if backlog.committed < backlog.first {
-                    Proof::Old
-                } else {
-                    Proof::Pace
-                };
+                let proof =
+                    if backlog.committed < backlog.first { Proof::Old } else { Proof::Pace };
                 let proofs = self.unread.entry((id.clone(), topic.clone())).or_default();
                 *proofs.entry(proof).or_default().entry(*index).or_default() += count;
             }
@@ -122,34 +106,21 @@ impl Deletions {
     }
 
     fn note_backlogs(&mut self, tables: &Tables) {
-        let rows = tables.groups.iter().flat_map(|(id, group)| {
-            group
-                .offsets
-                .iter()
-                .map(move |row| (id, group.time_ms, row))
-        });
-        let backlogs = rows
-            .filter(|(.., row)| row.lag >= Some(LAG_MIN))
-            .filter_map(|(id, time_ms, row)| {
+        let rows = tables
+            .groups
+            .iter()
+            .flat_map(|(id, group)| group.offsets.iter().map(move |row| (id, group.time_ms, row)));
+        let backlogs =
+            rows.filter(|(.., row)| row.lag >= Some(LAG_MIN)).filter_map(|(id, time_ms, row)| {
                 let place = row
                     .partition
                     .as_ref()
                     .filter(|(topic, _)| !topic.ends_with(REPARTITION_SUFFIX))?;
                 let start = self.starts.get(place).or(self.former_starts.get(place))?;
                 let (key, committed) = ((Arc::from(id.as_str()), place.clone()), row.committed?);
-                let origin = self
-                    .backlogs
-                    .get(&key)
-                    .map_or((committed, time_ms), |known| known.origin);
-                Some((
-                    key,
-                    Backlog {
-                        first: committed.max(*start),
-                        committed,
-                        time_ms,
-                        origin,
-                    },
-                ))
+                let origin =
+                    self.backlogs.get(&key).map_or((committed, time_ms), |known| known.origin);
+                Some((key, Backlog { first: committed.max(*start), committed, time_ms, origin }))
             });
         self.backlogs = backlogs.collect();
     }

@@ -63,8 +63,7 @@ impl Gaps {
     /// Learns from a snapshot that was taken before the step.
     pub fn learn(&mut self, extras: &Extras) {
         for call in extras.calls.iter().filter(|call| call.is_answered) {
-            self.usual_ms
-                .insert(call.tool, call.ended_ms.saturating_sub(call.started_ms));
+            self.usual_ms.insert(call.tool, call.ended_ms.saturating_sub(call.started_ms));
         }
         let Some(end) = LogEnd::of(extras) else {
             return;
@@ -87,8 +86,7 @@ impl Gaps {
         {
             self.record(
                 Sign::IdleLog,
-                end.idle_ms_since(last)
-                    .min(end.time_ms.saturating_sub(last.time_ms)),
+                end.idle_ms_since(last).min(end.time_ms.saturating_sub(last.time_ms)),
                 end.time_ms,
             );
         }
@@ -97,12 +95,7 @@ impl Gaps {
     /// No tool has answered in this time.
     pub fn add_failure(&mut self, started_ms: i64, ended_ms: i64) {
         for tool in [Tool::Groups, Tool::Topics, Tool::Quorum] {
-            self.add_call(Call {
-                tool,
-                started_ms,
-                ended_ms,
-                is_answered: false,
-            });
+            self.add_call(Call { tool, started_ms, ended_ms, is_answered: false });
         }
     }
 
@@ -129,10 +122,7 @@ impl Gaps {
             self.unanswered_since_ms.remove(&call.tool);
             return;
         }
-        let since_ms = *self
-            .unanswered_since_ms
-            .entry(call.tool)
-            .or_insert(call.started_ms);
+        let since_ms = *self.unanswered_since_ms.entry(call.tool).or_insert(call.started_ms);
         if call.ended_ms.saturating_sub(since_ms) > limit_ms {
             self.record(
                 Sign::Unanswered(call.tool),
@@ -143,16 +133,8 @@ impl Gaps {
     }
 
     fn record(&mut self, sign: Sign, ms: i64, until_ms: i64) {
-        let gap = Gap {
-            sign,
-            ms: ms.try_into().unwrap_or(0),
-            until_ms,
-        };
-        if self
-            .longest
-            .get(&sign)
-            .is_none_or(|other| other.ms < gap.ms)
-        {
+        let gap = Gap { sign, ms: ms.try_into().unwrap_or(0), until_ms };
+        if self.longest.get(&sign).is_none_or(|other| other.ms < gap.ms) {
             self.longest.insert(sign, gap);
         }
     }
@@ -161,20 +143,12 @@ impl Gaps {
 impl LogEnd {
     fn of(extras: &Extras) -> Option<Self> {
         let (_, leader) = extras.quorum.as_ref()?.leader()?;
-        Some(Self {
-            time_ms: leader.caught_up_ms?,
-            offset: leader.end_offset?.try_into().ok()?,
-        })
+        Some(Self { time_ms: leader.caught_up_ms?, offset: leader.end_offset?.try_into().ok()? })
     }
 
     /// The time that the new records do not account for. Other changes add records, so it is a lower bound.
     const fn idle_ms_since(self, last: Self) -> i64 {
-        let working_ms = self
-            .offset
-            .saturating_sub(last.offset)
-            .saturating_mul(RECORD_MS);
-        self.time_ms
-            .saturating_sub(last.time_ms)
-            .saturating_sub(working_ms)
+        let working_ms = self.offset.saturating_sub(last.offset).saturating_mul(RECORD_MS);
+        self.time_ms.saturating_sub(last.time_ms).saturating_sub(working_ms)
     }
 }

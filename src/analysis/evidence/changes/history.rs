@@ -120,10 +120,7 @@ impl OffsetHistory {
             .groups
             .iter()
             .filter(|(_, record)| self.has_step_started && !record.partitions.is_empty());
-        self.moves.add(
-            (volume, extras),
-            groups.map(|(id, record)| (id, record.has_committed)),
-        );
+        self.moves.add((volume, extras), groups.map(|(id, record)| (id, record.has_committed)));
     }
 
     fn add_old_names(&mut self, volume: &Volume) {
@@ -142,9 +139,7 @@ impl OffsetHistory {
 
     pub(crate) fn add_tables(&mut self, (tables, extras): (&Tables, &Extras)) {
         let reader = TableReader::new(tables, extras);
-        self.add(tables.groups.keys(), |id, was_streams| {
-            reader.read(id, was_streams)
-        });
+        self.add(tables.groups.keys(), |id, was_streams| reader.read(id, was_streams));
         self.counters.add_tables(tables, extras);
         if self.has_step_started {
             self.gaps.add(extras);
@@ -179,9 +174,7 @@ impl OffsetHistory {
                 .is_some_and(|record| record.partitions.iter().any(PartitionOffset::is_harmed))
         };
         let groups = self.moves.uncleared.iter();
-        groups
-            .filter(move |(id, _)| !is_harmed(id))
-            .map(|(id, apart_ms)| (id, *apart_ms))
+        groups.filter(move |(id, _)| !is_harmed(id)).map(|(id, apart_ms)| (id, *apart_ms))
     }
 
     /// The id under which the offsets of a file are recorded. `None` if an earlier snapshot has chosen its other id.
@@ -212,19 +205,10 @@ impl OffsetHistory {
 
     /// The offsets from which a group reads every record that it may have skipped.
     pub(crate) fn restore_offsets(&self, id: &str) -> impl Iterator<Item = ((&str, u32), u64)> {
-        let partitions = self
-            .groups
-            .get(id)
-            .into_iter()
-            .flat_map(|record| &record.partitions);
-        partitions
-            .filter(|known| !known.is_new_since_step || known.is_harmed())
-            .filter_map(|known| {
-                Some((
-                    (&*known.topic, known.partition.try_into().ok()?),
-                    known.restore_to,
-                ))
-            })
+        let partitions = self.groups.get(id).into_iter().flat_map(|record| &record.partitions);
+        partitions.filter(|known| !known.is_new_since_step || known.is_harmed()).filter_map(
+            |known| Some(((&*known.topic, known.partition.try_into().ok()?), known.restore_to)),
+        )
     }
 
     /// `partial` has the groups of which the snapshot from before the step may lack offsets.
@@ -251,10 +235,8 @@ impl OffsetHistory {
                     OffsetState::Lower(offset) => diff.reset.push(change(Some(offset))),
                     OffsetState::Lost => diff.lost.push(change(None)),
                 }
-                diff.compared += u32::from(!matches!(
-                    known.state,
-                    OffsetState::New | OffsetState::Unknown
-                ));
+                diff.compared +=
+                    u32::from(!matches!(known.state, OffsetState::New | OffsetState::Unknown));
             }
         }
         diff.not_compared.extend(unknown);
@@ -301,9 +283,7 @@ impl GroupOffsets {
         let mut new = Vec::new();
         for &(place @ (name, partition), value) in &reading.rows {
             let Value::At(offset) = value else { continue };
-            let at = self
-                .partitions
-                .binary_search_by_key(&place, PartitionOffset::place);
+            let at = self.partitions.binary_search_by_key(&place, PartitionOffset::place);
             match at.ok().and_then(|at| self.partitions.get_mut(at)) {
                 Some(_) if is_restore_point_fixed => {}
                 Some(known) => known.restore_to = offset,
@@ -323,8 +303,7 @@ impl GroupOffsets {
         }
         self.partitions.reserve_exact(new.len());
         self.partitions.extend(new);
-        self.partitions
-            .sort_by(|one, other| one.place().cmp(&other.place()));
+        self.partitions.sort_by(|one, other| one.place().cmp(&other.place()));
     }
 
     fn lose_all(&mut self) {

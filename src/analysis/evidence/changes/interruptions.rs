@@ -92,12 +92,8 @@ impl Interruptions {
         let preferred = BTreeSet::from_iter(rows.filter_map(|row| row.replicas.first().copied()));
         let may_restart =
             |id: &&u32| self.expected.is_some() && !self.restarted.contains(&id.to_string());
-        let regained = Vec::from_iter(
-            self.idle
-                .intersection(&leading)
-                .filter(|id| !may_restart(id))
-                .copied(),
-        );
+        let regained =
+            Vec::from_iter(self.idle.intersection(&leading).filter(|id| !may_restart(id)).copied());
         self.regained.extend(regained);
         self.idle = &preferred - &leading;
         self.deposed.extend(self.idle.intersection(&self.regained));

@@ -45,9 +45,7 @@ impl DiffGaps {
     /// Says which copy lacks what. A gap that reads the same in both is stated once.
     pub(crate) fn labelled(&self) -> Vec<Message> {
         let label = |which: &str, gap: &Message| {
-            Message::new(keys::DIFF_GAP)
-                .with("which", which)
-                .with("rest", vec![gap.clone()])
+            Message::new(keys::DIFF_GAP).with("which", which).with("rest", vec![gap.clone()])
         };
         let mut labelled = Vec::new();
         for gap in &self.before {

@@ -54,9 +54,7 @@ impl Moves {
             }
             // A broker that is alone has no cache that another can make stale.
             let is_harmless = volume.version.surely(|kaas| kaas.loads_on_use)
-                && [old_view, &view]
-                    .iter()
-                    .all(|own| own.brokers().ids().len() <= 1);
+                && [old_view, &view].iter().all(|own| own.brokers().ids().len() <= 1);
             // A group can have moved away and back. A deleted pod also leaves the broker list, which changes the hash.
             let has_moved = |id: &str| {
                 let from = old_view.coordinator(id);

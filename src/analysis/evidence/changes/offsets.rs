@@ -45,34 +45,22 @@ pub struct OffsetChange {
 impl OffsetDiff {
     /// The groups with an offset that is gone or lower.
     pub(crate) fn harmed(&self) -> BTreeSet<&str> {
-        groups_of(&self.lost)
-            .chain(groups_of(&self.reset))
-            .collect()
+        groups_of(&self.lost).chain(groups_of(&self.reset)).collect()
     }
 
     /// Whether the group has lost an offset, exempt or not.
     pub(crate) fn has_lost(&self, id: &str) -> bool {
-        self.lost
-            .binary_search_by(|change| (*change.group_id).cmp(id))
-            .is_ok()
-            || self
-                .groups_with_losses
-                .binary_search_by(|loser| (**loser).cmp(id))
-                .is_ok()
+        self.lost.binary_search_by(|change| (*change.group_id).cmp(id)).is_ok()
+            || self.groups_with_losses.binary_search_by(|loser| (**loser).cmp(id)).is_ok()
     }
 
     /// Removes what is exempt.
     pub(crate) fn exempt(&mut self, ignore: &mut Ignore) {
         if !ignore.is_empty() {
-            self.groups_with_losses = self
-                .lost
-                .iter()
-                .map(|change| change.group_id.clone())
-                .collect();
-            self.lost
-                .retain(|change| !ignore.exempt(&change.subject(registry::OFFSET_LOST)));
-            self.reset
-                .retain(|change| !ignore.exempt(&change.subject(registry::OFFSET_RESET)));
+            self.groups_with_losses =
+                self.lost.iter().map(|change| change.group_id.clone()).collect();
+            self.lost.retain(|change| !ignore.exempt(&change.subject(registry::OFFSET_LOST)));
+            self.reset.retain(|change| !ignore.exempt(&change.subject(registry::OFFSET_RESET)));
             (self.not_compared)
                 .retain(|id| !ignore.exempt(&Subject::of_group(id, registry::NOT_COMPARED)));
         }
@@ -108,17 +96,12 @@ pub(crate) fn by_topic(changes: &[OffsetChange]) -> impl Iterator<Item = (&Offse
     topics.filter_map(|changes| Some((changes.first()?, u32_of(changes.len()))))
 }
 
-#[allow(
-    clippy::trivially_copy_pass_by_ref,
-    reason = "serde passes a reference"
-)]
+#[allow(clippy::trivially_copy_pass_by_ref, reason = "serde passes a reference")]
 fn decimal<S: Serializer>(offset: &u64, serializer: S) -> Result<S::Ok, S::Error> {
     serializer.collect_str(offset)
 }
 
 #[allow(clippy::ref_option, reason = "serde passes a reference")]
 fn optional_decimal<S: Serializer>(offset: &Option<u64>, serializer: S) -> Result<S::Ok, S::Error> {
-    offset
-        .map(|offset| offset.to_string())
-        .serialize(serializer)
+    offset.map(|offset| offset.to_string()).serialize(serializer)
 }

@@ -59,14 +59,7 @@ impl<'g> GroupPair<'g> {
             total.consumed = total.consumed.saturating_add(change.consumed);
             total.produced = total.produced.saturating_add(change.produced);
         }
-        Self {
-            id,
-            old,
-            new,
-            interval_ms,
-            changes,
-            total,
-        }
+        Self { id, old, new, interval_ms, changes, total }
     }
 }
 
@@ -134,25 +127,14 @@ pub(crate) struct Rows<'g> {
 
 impl<'g> Rows<'g> {
     pub const fn of(rows: &'g [Offset]) -> Self {
-        Self {
-            rows,
-            by_partition: OnceCell::new(),
-        }
+        Self { rows, by_partition: OnceCell::new() }
     }
 
     /// The row with the partition of `other`, which is at `index` in the other table.
     pub fn like(&self, index: usize, other: &Offset) -> Option<&'g Offset> {
-        let same = self
-            .rows
-            .get(index)
-            .filter(|row| row.partition == other.partition);
+        let same = self.rows.get(index).filter(|row| row.partition == other.partition);
         same.or_else(|| {
-            let all = || {
-                self.rows
-                    .iter()
-                    .map(|row| (row.partition.as_ref(), row))
-                    .collect()
-            };
+            let all = || self.rows.iter().map(|row| (row.partition.as_ref(), row)).collect();
             let by_partition = self.by_partition.get_or_init(all);
             by_partition.get(&other.partition.as_ref()).copied()
         })
@@ -205,11 +187,8 @@ pub(crate) fn flow(changes: &[&Change<'_>]) -> Flow {
 
 /// The first few partitions, as Kafka names them.
 pub(crate) fn names(changes: &[&Change<'_>]) -> String {
-    let sorted = BTreeSet::from_iter(
-        changes
-            .iter()
-            .map(|change| (&**change.topic, change.partition)),
-    );
+    let sorted =
+        BTreeSet::from_iter(changes.iter().map(|change| (&**change.topic, change.partition)));
     listed_partitions(sorted)
 }
 

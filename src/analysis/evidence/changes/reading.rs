@@ -35,9 +35,7 @@ impl Reading<'_> {
     /// The rows must be sorted.
     pub fn value(&self, place: (&str, i64)) -> Value {
         let at = self.rows.binary_search_by_key(&place, |(place, _)| *place);
-        at.ok()
-            .and_then(|at| self.rows.get(at))
-            .map_or(self.rest, |(_, value)| *value)
+        at.ok().and_then(|at| self.rows.get(at)).map_or(self.rest, |(_, value)| *value)
     }
 }
 
@@ -60,17 +58,11 @@ impl<'c> VolumeReader<'c> {
 
     pub fn read(&self, id: &str) -> Reading<'c> {
         let content = self.volume.file_of(id).map(|file| &file.content);
-        let offsets = content
-            .and_then(Content::loaded)
-            .into_iter()
-            .flat_map(|file| &file.offsets);
+        let offsets = content.and_then(Content::loaded).into_iter().flat_map(|file| &file.offsets);
         // A negative offset stands for none.
         let rows = offsets.filter_map(|committed| {
             let (topic, partition) = committed.place()?;
-            Some((
-                (topic, partition.into()),
-                Value::At(committed.offset.try_into().ok()?),
-            ))
+            Some(((topic, partition.into()), Value::At(committed.offset.try_into().ok()?)))
         });
         let may_be_nested =
             id.contains('/') && !self.volume.version.surely(|kaas| kaas.escapes_file_names);
@@ -105,28 +97,21 @@ pub struct TableReader<'c> {
 impl<'c> TableReader<'c> {
     pub fn new(tables: &'c Tables, extras: &'c Extras) -> Self {
         let last = last_described(tables);
-        Self {
-            tables,
-            extras,
-            last,
-        }
+        Self { tables, extras, last }
     }
 
     pub fn read(&self, id: &str, was_streams: bool) -> Reading<'c> {
         let (tables, group) = (self.tables, self.tables.groups.get(id));
-        let rows = group
-            .into_iter()
-            .flat_map(|group| &group.offsets)
-            .filter_map(|row| {
-                let (topic, partition) = row.partition.as_ref()?;
-                let value = match (row.committed, row.end, row.lag) {
-                    (Some(offset), ..) => Value::At(offset),
-                    (None, Some(_), None) => Value::Missing,
-                    // The partition is offline, or the table lacks the column.
-                    _ => Value::Unknown,
-                };
-                Some(((&**topic, (*partition).into()), value))
-            });
+        let rows = group.into_iter().flat_map(|group| &group.offsets).filter_map(|row| {
+            let (topic, partition) = row.partition.as_ref()?;
+            let value = match (row.committed, row.end, row.lag) {
+                (Some(offset), ..) => Value::At(offset),
+                (None, Some(_), None) => Value::Missing,
+                // The partition is offline, or the table lacks the column.
+                _ => Value::Unknown,
+            };
+            Some(((&**topic, (*partition).into()), value))
+        });
         let partition = tables.offsets_partition(id);
         // No broker lists a group whose offsets partition is offline.
         let would_be_listed = || {
@@ -215,14 +200,10 @@ pub(crate) fn cut_group<'t>(before: &'t Tables, after: &Tables) -> Option<&'t St
     }
     let known = BTreeSet::from_iter(old.offsets.iter().map(|row| &row.partition));
     let is_added = |row: &Offset| {
-        let most = row
-            .partition
-            .as_ref()
-            .and_then(|(topic, _)| produced.get(topic));
+        let most = row.partition.as_ref().and_then(|(topic, _)| produced.get(topic));
         most.is_some_and(|most| row.end.is_none_or(|end| end <= *most))
             && (row.committed.is_some() || row.end.is_some_and(|end| end > 0))
     };
     let mut rows = new.offsets.iter().filter(|row| row.partition.is_some());
-    rows.any(|row| !known.contains(&row.partition) && !is_added(row))
-        .then_some(id)
+    rows.any(|row| !known.contains(&row.partition) && !is_added(row)).then_some(id)
 }

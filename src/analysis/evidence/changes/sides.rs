@@ -110,10 +110,7 @@ impl Side {
         let Some(view) = &self.view else {
             return BrokerStatus::default();
         };
-        BrokerStatus {
-            slot: view.brokers().index_of(broker),
-            health: view.health(broker),
-        }
+        BrokerStatus { slot: view.brokers().index_of(broker), health: view.health(broker) }
     }
 
     /// The location of a group and how it is selected.
@@ -122,22 +119,16 @@ impl Side {
         let owner = view.map(|view| view.owner(group));
         let source = OwnershipSource {
             tier: owner.map_or(Tier::None, |owner| owner.tier),
-            epoch: view
-                .and_then(|view| view.entry_of(group))
-                .map(|entry| entry.epoch),
+            epoch: view.and_then(|view| view.entry_of(group)).map(|entry| entry.epoch),
         };
         if !self.groups.contains(group) {
             return (Location::Unknown, source);
         }
         let broker = owner.and_then(|owner| owner.broker);
-        let index = broker.and_then(|broker| {
-            brokers
-                .binary_search_by(|listed| (*listed.id).cmp(broker))
-                .ok()
-        });
-        let location = index.map_or(Location::NoCoordinator, |index| {
-            Location::Broker(u32_of(index))
-        });
+        let index = broker
+            .and_then(|broker| brokers.binary_search_by(|listed| (*listed.id).cmp(broker)).ok());
+        let location =
+            index.map_or(Location::NoCoordinator, |index| Location::Broker(u32_of(index)));
         (location, source)
     }
 }
@@ -167,9 +158,7 @@ impl Comparison {
     fn add(&mut self, before: &Side, after: &Side, group: &Arc<str>) {
         let (from, was) = before.locate(group, &self.brokers);
         let (to, is) = after.locate(group, &self.brokers);
-        let moved = self
-            .moves
-            .binary_search_by_key(&group, |moved| &moved.group_id);
+        let moved = self.moves.binary_search_by_key(&group, |moved| &moved.group_id);
         let at = self.cell(from, to);
         if let Some(count) = self.counts.get_mut(at) {
             *count += 1;
@@ -217,10 +206,7 @@ impl Comparison {
     #[must_use]
     pub fn unserved(&self) -> [u32; 2] {
         let mut unserved = [0, 0];
-        for location in self
-            .spots()
-            .filter(|location| *location != Location::Unknown)
-        {
+        for location in self.spots().filter(|location| *location != Location::Unknown) {
             let load = self.load(location);
             let listed = self.broker(location);
             let down = |row: fn(&BrokerComparison) -> BrokerStatus| {
@@ -300,28 +286,16 @@ mod tests {
         let after = side(&[Alive, Draining, Alive, Dead, Alive], &groups, &[]);
         let compared = Comparison::new(&before, &after);
 
-        let all: u32 = compared
-            .spots()
-            .map(|location| compared.load(location).before)
-            .sum();
+        let all: u32 = compared.spots().map(|location| compared.load(location).before).sum();
         assert_eq!((all, compared.groups.len()), (40, 40));
-        let lost: u32 = compared
-            .spots()
-            .map(|location| compared.load(location).lost)
-            .sum();
-        let gained: u32 = compared
-            .spots()
-            .map(|location| compared.load(location).gained)
-            .sum();
+        let lost: u32 = compared.spots().map(|location| compared.load(location).lost).sum();
+        let gained: u32 = compared.spots().map(|location| compared.load(location).gained).sum();
         assert_eq!((lost, gained), (u32_of(compared.moves.len()), lost));
         assert_eq!(compared.load(Location::Broker(1)).after, 0);
         for pair in &compared.groups {
             let owner = |side: &Side| side.view.as_ref()?.owner(&pair.id).broker.map(Arc::from);
             let id = |location| compared.broker(location).map(|listed| listed.id.clone());
-            assert_eq!(
-                (id(pair.from), id(pair.to)),
-                (owner(&before), owner(&after))
-            );
+            assert_eq!((id(pair.from), id(pair.to)), (owner(&before), owner(&after)));
             assert_eq!(pair.moved.is_some(), pair.from != pair.to);
             let moved = compared.move_of(pair);
             assert!(moved.is_none_or(|moved| moved.group_id == pair.id));
@@ -349,11 +323,8 @@ mod tests {
         let names: Vec<_> = compared.brokers.iter().map(|listed| &*listed.id).collect();
         assert_eq!(names, ["gone", "kaas-0", "kaas-1"]);
         assert_eq!(compared.brokers[0].before, BrokerStatus::default());
-        let spots: Vec<_> = compared
-            .groups
-            .iter()
-            .map(|pair| (&*pair.id, pair.from, pair.to))
-            .collect();
+        let spots: Vec<_> =
+            compared.groups.iter().map(|pair| (&*pair.id, pair.from, pair.to)).collect();
         let home = spots[0].1;
         assert!(matches!(home, Location::Broker(1 | 2)));
         assert_eq!(
@@ -373,25 +344,12 @@ mod tests {
     #[test]
     fn no_group_has_a_coordinator_without_an_assignment() {
         let before = side(&[Alive], &["a", "b"], &[]);
-        let after = Side {
-            view: None,
-            ..before.clone()
-        };
+        let after = Side { view: None, ..before.clone() };
         let compared = Comparison::new(&before, &after);
-        assert_eq!(
-            compared.count(Location::Broker(0), Location::NoCoordinator),
-            2
-        );
+        assert_eq!(compared.count(Location::Broker(0), Location::NoCoordinator), 2);
         let causes: Vec<String> = compared.causes().iter().map(Message::text).collect();
-        assert_eq!(
-            causes,
-            ["2 groups have no coordinator: there is no valid assignment.json."]
-        );
-        assert!(
-            Comparison::new(&Side::default(), &Side::default())
-                .groups
-                .is_empty()
-        );
+        assert_eq!(causes, ["2 groups have no coordinator: there is no valid assignment.json."]);
+        assert!(Comparison::new(&Side::default(), &Side::default()).groups.is_empty());
     }
 
     fn side(health: &[Health], groups: &[impl AsRef<str>], entries: &[(&str, &str)]) -> Side {
@@ -414,10 +372,7 @@ mod tests {
         };
         Side {
             view: Some(Arc::new(View::new(Arc::new(assignment), &Rules::default()))),
-            groups: groups
-                .iter()
-                .map(|group| Arc::from(group.as_ref()))
-                .collect(),
+            groups: groups.iter().map(|group| Arc::from(group.as_ref())).collect(),
         }
     }
 }

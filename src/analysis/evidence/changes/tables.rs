@@ -42,10 +42,7 @@ impl TableChanges {
             only_before: Vec::new(),
             only_after: Vec::new(),
             totals: DiffTotals::default(),
-            gaps: DiffGaps {
-                before: unread(before),
-                after: unread(after),
-            },
+            gaps: DiffGaps { before: unread(before), after: unread(after) },
             reversed: false,
         };
         let mut groups = Vec::new();
@@ -64,9 +61,7 @@ impl TableChanges {
                 continue;
             }
             let times = old.time_ms.zip(new.time_ms);
-            let elapsed_ms = times
-                .and_then(|(old, new)| new.checked_sub(old))
-                .unwrap_or(0);
+            let elapsed_ms = times.and_then(|(old, new)| new.checked_sub(old)).unwrap_or(0);
             has_earlier_time |= elapsed_ms < 0;
             has_later_time |= elapsed_ms > 0;
             let measured_ms = (elapsed_ms > 0).then_some(elapsed_ms.unsigned_abs());

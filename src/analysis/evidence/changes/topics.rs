@@ -16,10 +16,7 @@ pub fn deleted_in_kaas(assignments: [&Assignment; 2]) -> BTreeSet<Arc<str>> {
     let [old, new] = assignments.map(|assignment| {
         let mut partitions = BTreeMap::<&str, BTreeSet<_>>::new();
         for row in &assignment.partitions {
-            partitions
-                .entry(&row.topic)
-                .or_default()
-                .insert(row.partition);
+            partitions.entry(&row.topic).or_default().insert(row.partition);
         }
         partitions
     });
@@ -57,9 +54,7 @@ impl LostTopics {
 /// A new id of `__consumer_offsets` means another cluster, unless both manifests name one address.
 pub fn require_same_cluster(tables: [&Tables; 2], extras: [&Extras; 2]) -> Result<(), Message> {
     let [old, new] = extras.map(|extras| match &extras.source {
-        Some(Source::Kafka {
-            bootstrap_server, ..
-        }) => Some(bootstrap_server),
+        Some(Source::Kafka { bootstrap_server, .. }) => Some(bootstrap_server),
         _ => None,
     });
     if differ(tables.map(offsets_id)) && (old.is_none() || old != new) {

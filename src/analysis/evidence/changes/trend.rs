@@ -118,9 +118,7 @@ const fn is_waiting(change: &Change<'_>) -> bool {
 /// Whether the partitions have commits, and lag by no more than what arrives in `ms`.
 fn keeps_up(flow: Flow, ms: u64, interval_ms: Option<u64>) -> bool {
     flow.consumed > 0
-        && flow
-            .arriving(ms, interval_ms)
-            .is_some_and(|arriving| flow.after <= arriving)
+        && flow.arriving(ms, interval_ms).is_some_and(|arriving| flow.after <= arriving)
 }
 
 /// The lagging partitions of one member whose committed offset has not advanced, unless the member may just be busy
@@ -145,10 +143,7 @@ impl GroupLag {
         let [old_count, new_count] =
             [old, new].map(|group| group.offsets.iter().flat_map(|row| &row.partition).count());
         let not_compared = old_count.max(new_count) - pair.changes.len();
-        let empty = new
-            .offsets
-            .iter()
-            .filter(|row| row.end == Some(0) && row.lag.is_none());
+        let empty = new.offsets.iter().filter(|row| row.end == Some(0) && row.lag.is_none());
         let had_owner = || old.offsets.iter().any(|row| row.member.is_some());
 
         // A topic without an owner in either table may be a former subscription, whose lag only grows.
@@ -204,12 +199,7 @@ impl GroupLag {
 
     fn judge(&mut self, changes: &[&Change<'_>], [old, group]: [&Group; 2]) {
         let (whole, shares, interval_ms) = (self.flow, by_member(changes), self.interval_ms);
-        let Flow {
-            before,
-            after,
-            consumed,
-            produced,
-        } = whole;
+        let Flow { before, after, consumed, produced } = whole;
         let having = |is: fn(&Change<'_>) -> bool| {
             Vec::from_iter(changes.iter().copied().filter(|change| is(change)))
         };
@@ -274,9 +264,7 @@ impl GroupLag {
         } else {
             // The group is done when its slowest member is.
             let flows = largest().map(|(_, flow)| flow).chain([whole]);
-            self.seconds_left = flows
-                .filter_map(|flow| seconds_left(flow, interval_ms?))
-                .max();
+            self.seconds_left = flows.filter_map(|flow| seconds_left(flow, interval_ms?)).max();
             (Case::CatchingUp, Vec::new())
         };
         self.case = case;
@@ -287,10 +275,7 @@ impl GroupLag {
 
 fn owned_topics(group: &Group) -> impl Iterator<Item = &Arc<str>> {
     let owned = group.offsets.iter().filter(|row| row.member.is_some());
-    let assigned = group
-        .member_rows
-        .iter()
-        .flat_map(|member| &member.assignment);
+    let assigned = group.member_rows.iter().flat_map(|member| &member.assignment);
     (owned.flat_map(|row| &row.partition).chain(assigned)).map(|(topic, _)| topic)
 }
 

@@ -65,10 +65,7 @@ impl LazyDiff {
             views,
             only_before: Vec::new(),
             only_after: Vec::new(),
-            gaps: DiffGaps {
-                before: Vec::new(),
-                after: Vec::new(),
-            },
+            gaps: DiffGaps { before: Vec::new(), after: Vec::new() },
             reversed: false,
             is_damaged: false,
             lacks_offsets_files: false,
@@ -122,10 +119,9 @@ impl LazyDiff {
     /// The number of groups that may exist in both states, and those of them that have moved.
     pub fn without_created_and_deleted(&self) -> (u32, Vec<&Arc<str>>) {
         let (mut groups, mut moved) = (self.groups_in_both, Vec::from_iter(&self.moved));
-        for (absent, gaps) in [
-            (&self.only_before, &self.gaps.after),
-            (&self.only_after, &self.gaps.before),
-        ] {
+        for (absent, gaps) in
+            [(&self.only_before, &self.gaps.after), (&self.only_after, &self.gaps.before)]
+        {
             if gaps.is_empty() {
                 moved.retain(|id| absent.binary_search(id).is_err());
             } else {
@@ -154,11 +150,7 @@ impl LazyDiff {
         DiffTotals {
             groups: self.groups,
             moved,
-            stayed: if self.is_offsets_only {
-                0
-            } else {
-                self.groups - moved
-            },
+            stayed: if self.is_offsets_only { 0 } else { self.groups - moved },
             only_before: u32_of(self.only_before.len()),
             only_after: u32_of(self.only_after.len()),
         }
@@ -169,21 +161,17 @@ impl LazyDiff {
 /// and the clock of a new controller can be behind.
 pub fn has_gone_back(volume: &Volume, later: &Volume) -> bool {
     let version = |volume: &Volume| {
-        volume
-            .accepted()
-            .map(|own| (own.controller_epoch, own.assignment_version))
+        volume.accepted().map(|own| (own.controller_epoch, own.assignment_version))
     };
     let has_older_file = || {
-        let mut times = volume.groups.iter().filter_map(|file| {
-            file.modified_ms
-                .zip(later.file_of(&file.group_id)?.modified_ms)
-        });
+        let mut times = volume
+            .groups
+            .iter()
+            .filter_map(|file| file.modified_ms.zip(later.file_of(&file.group_id)?.modified_ms));
         times.any(|(old, new)| old.saturating_sub(new) > PRECISION_MS)
     };
     is_older(later, volume)
-        && (version(volume)
-            .zip(version(later))
-            .is_some_and(|(old, new)| new < old)
+        && (version(volume).zip(version(later)).is_some_and(|(old, new)| new < old)
             || has_older_file())
 }
 
@@ -201,10 +189,7 @@ pub fn is_older(volume: &Volume, other: &Volume) -> bool {
     };
     let is_later = |ms: i64| ms.saturating_sub(time) > PRECISION_MS;
     let written = |file: &GroupFile| other_clock.written_ms(file.modified_ms);
-    let mut later = other
-        .groups
-        .iter()
-        .filter(|file| written(file).is_some_and(is_later));
+    let mut later = other.groups.iter().filter(|file| written(file).is_some_and(is_later));
     // A volume that has lost its newest offsets files only looks older.
     is_later(other_time)
         && (later.clone().next().is_none()

@@ -42,12 +42,7 @@ pub fn not_resumed(
     if time_of(copy)? - SILENCE_MS >= back_ms {
         return Some(Vec::new());
     }
-    Some(last_committed_between(
-        copy,
-        time_of(before)? - SILENCE_MS,
-        back_ms,
-        ignore,
-    ))
+    Some(last_committed_between(copy, time_of(before)? - SILENCE_MS, back_ms, ignore))
 }
 
 /// Whether any group has committed after the snapshot `first`.
@@ -65,8 +60,7 @@ pub fn committed_since<'c>(
         let files = new.groups.iter();
         files
             .filter(|file| {
-                old.file_of(&file.group_id)
-                    .is_none_or(|former| former.content != file.content)
+                old.file_of(&file.group_id).is_none_or(|former| former.content != file.content)
             })
             .map(|file| &file.group_id)
     })

@@ -37,10 +37,7 @@ pub fn has_unknown_pace(group: &GroupProgress, pair: &GroupPair<'_>) -> bool {
 }
 
 fn has_too_few_commits(group: &GroupProgress, pair: &GroupPair<'_>) -> bool {
-    let behind = pair
-        .changes
-        .iter()
-        .filter(|change| Pace::of(change, pair) == Pace::Behind);
+    let behind = pair.changes.iter().filter(|change| Pace::of(change, pair) == Pace::Behind);
     (1..PACE_COMMITS).contains(&group.most_commits(&Vec::from_iter(behind)))
 }
 
@@ -71,10 +68,7 @@ fn keeps_rebalancing(group: &GroupProgress) -> bool {
 }
 
 fn lagging(group: &GroupProgress) -> impl Iterator<Item = &PartitionProgress> {
-    group
-        .partitions
-        .values()
-        .filter(|partition| is_lagging(partition))
+    group.partitions.values().filter(|partition| is_lagging(partition))
 }
 
 fn is_lagging(partition: &PartitionProgress) -> bool {

@@ -35,11 +35,7 @@ pub(super) struct GroupWatch {
 
 impl GroupWatch {
     pub const fn since(first: Rc<ClusterCopy>) -> Self {
-        Self {
-            first,
-            has_commits: false,
-            progress: BTreeMap::new(),
-        }
+        Self { first, has_commits: false, progress: BTreeMap::new() }
     }
 
     /// Records the commits that a snapshot shows. `start` is `None` until the step has run.
@@ -50,9 +46,7 @@ impl GroupWatch {
             let progress = self.progress.entry(pair.id.to_owned()).or_default();
             progress.record(&pair);
             if let Some(Start { earlier, before }) = start
-                && let Some(old) = before
-                    .tables()
-                    .and_then(|tables| tables.groups.get(pair.id))
+                && let Some(old) = before.tables().and_then(|tables| tables.groups.get(pair.id))
             {
                 progress.record_recovery(&pair, old, &Baseline::of(pair.id, earlier.tables(), old));
             }
@@ -93,11 +87,7 @@ impl GroupWatch {
         applies: impl Fn(&GroupProgress, &GroupPair<'_>) -> bool,
     ) -> Vec<String> {
         pairs(&self.first, copy, ignore)
-            .filter(|pair| {
-                self.progress
-                    .get(pair.id)
-                    .is_some_and(|group| applies(group, pair))
-            })
+            .filter(|pair| self.progress.get(pair.id).is_some_and(|group| applies(group, pair)))
             .map(|pair| pair.id.to_owned())
             .collect()
     }
@@ -118,8 +108,7 @@ fn pairs<'c>(
     let groups = copy.tables().into_iter().flat_map(|tables| &tables.groups);
     groups.filter_map(|(id, group)| {
         let mut pair = GroupPair::since(first.tables()?, id, group)?;
-        pair.changes
-            .retain(|change| !is_ignored(ignore, id, change.topic));
+        pair.changes.retain(|change| !is_ignored(ignore, id, change.topic));
         (!pair.changes.is_empty()).then_some(pair)
     })
 }

@@ -68,14 +68,11 @@ impl GroupProgress {
 
         // The backlog is in the partitions that were behind or stopped before the step.
         let backlog = Vec::from_iter(
-            pair.changes
-                .iter()
-                .filter(|change| baseline.pace(change) != Pace::Current),
+            pair.changes.iter().filter(|change| baseline.pace(change) != Pace::Current),
         );
         let consumes_backlog = self.most_commits(&backlog) > 0;
         if consumes_backlog && let Some(now_ms) = pair.interval_ms {
-            self.first_backlog_commit
-                .get_or_insert((flow(&backlog), now_ms));
+            self.first_backlog_commit.get_or_insert((flow(&backlog), now_ms));
         }
         let has_former_pace =
             pair.interval_ms.is_some() && kafka::has_former_pace(self, &backlog, baseline);
@@ -101,13 +98,8 @@ impl GroupProgress {
 
     /// The most commits that were seen in one of these partitions.
     pub fn most_commits(&self, changes: &[&Change<'_>]) -> u32 {
-        let partitions = changes
-            .iter()
-            .filter_map(|change| self.partitions.get(&key(change)));
-        partitions
-            .map(|partition| partition.commits)
-            .max()
-            .unwrap_or_default()
+        let partitions = changes.iter().filter_map(|change| self.partitions.get(&key(change)));
+        partitions.map(|partition| partition.commits).max().unwrap_or_default()
     }
 
     fn partition_mut(&mut self, change: &Change<'_>) -> &mut PartitionProgress {

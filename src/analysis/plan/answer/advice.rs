@@ -28,23 +28,12 @@ impl<'a> Remedy<'a> {
     /// The step that makes the changes, unless all of them are restarts.
     pub(in crate::plan) fn change(plan: &Plan, facts: &Facts, has_stateful_set: bool) -> Self {
         let absent = taken_out_of_service(plan).filter(|_| !facts.hides_brokers);
-        let voters = facts
-            .stopped_controllers
-            .iter()
-            .copied()
-            .map(controllers::subject);
+        let voters = facts.stopped_controllers.iter().copied().map(controllers::subject);
         let accepts = absent.chain(voters).map(|one| one.entry()).collect();
         if let Some(pods) = scaled_to(plan, facts) {
             // `guard` sees in the `StatefulSet` which brokers were removed on purpose.
-            let accepts = if has_stateful_set {
-                Vec::new()
-            } else {
-                accepts
-            };
-            return Self::Scale(
-                pods,
-                BrokerAction::Scale(pods).guarded(System::Kaas, accepts),
-            );
+            let accepts = if has_stateful_set { Vec::new() } else { accepts };
+            return Self::Scale(pods, BrokerAction::Scale(pods).guarded(System::Kaas, accepts));
         }
         let steps = plan.steps.iter().zip(&facts.step_kinds);
         let stops = steps.filter(|(_, kind)| !matches!(kind, StepKind::Add | StepKind::Remove));
@@ -60,25 +49,13 @@ impl<'a> Remedy<'a> {
         let started = || facts.starts(plan).map(|step| &step.brokers);
         let batches = match facts.hides_brokers {
             true => vec![vec![None]],
-            false => started()
-                .map(|ids| ids.iter().cloned().map(Some).collect())
-                .collect(),
+            false => started().map(|ids| ids.iter().cloned().map(Some).collect()).collect(),
         };
         let (action, election, ends_with_leader) = match method {
             Method::DeletePods => (BrokerAction::DeletePods(batches), Election::None, false),
-            Method::Own {
-                election,
-                ends_with_leader,
-                unseen,
-            } => (
-                BrokerAction::Restart {
-                    batches,
-                    election,
-                    unseen,
-                },
-                election,
-                ends_with_leader,
-            ),
+            Method::Own { election, ends_with_leader, unseen } => {
+                (BrokerAction::Restart { batches, election, unseen }, election, ends_with_leader)
+            }
         };
         Self::Restart {
             system: facts.system,
@@ -117,13 +94,7 @@ pub(super) fn scaled_to(plan: &Plan, facts: &Facts) -> Option<u32> {
 /// The brokers that are alive before the first step, and not after the last.
 fn taken_out_of_service(plan: &Plan) -> impl Iterator<Item = Subject> {
     let last = plan.steps.last().map_or(&plan.load, |step| &step.load);
-    let stays = |load: &Load| {
-        last.iter()
-            .any(|end| end.broker == load.broker && end.is_alive)
-    };
-    let gone = plan
-        .load
-        .iter()
-        .filter(move |load| load.is_alive && !stays(load));
+    let stays = |load: &Load| last.iter().any(|end| end.broker == load.broker && end.is_alive);
+    let gone = plan.load.iter().filter(move |load| load.is_alive && !stays(load));
     gone.map(|load| Subject::of(Field::Broker, &*load.broker).of_kind(registry::BROKER_NOT_BACK))
 }

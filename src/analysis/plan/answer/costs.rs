@@ -18,11 +18,7 @@ impl Assessment<'_> {
         // No group can move in a cluster of one broker.
         let shows_moves = has_effect && !plan.has_one_broker();
         if shows_moves && self.veto().is_some() {
-            costs.add_as(
-                Metric::MovedGroups,
-                keys::PLAN_COST_TOUCHED,
-                count(plan.touched),
-            );
+            costs.add_as(Metric::MovedGroups, keys::PLAN_COST_TOUCHED, count(plan.touched));
         } else {
             costs.record(false, Metric::MovedGroups, count(plan.touched));
         }
@@ -40,11 +36,7 @@ impl Assessment<'_> {
         let is_complete = is_exact && self.has_all_groups && self.has_all_times;
         let unconsumed = known(impact.unowned_seconds, is_complete, Amount::count);
         // In Kafka no partition loses its consumer, and a 0 would suggest that no record waits for a new leader.
-        costs.record(
-            has_effect && !unconsumed.is_zero(),
-            Metric::Unconsumed,
-            [unconsumed],
-        );
+        costs.record(has_effect && !unconsumed.is_zero(), Metric::Unconsumed, [unconsumed]);
         costs
     }
 }

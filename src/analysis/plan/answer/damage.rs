@@ -27,9 +27,8 @@ pub(super) struct Damage {
 
 impl Damage {
     pub fn of(problems: &[&Problem], version: RunningVersion) -> Self {
-        let (offsets, blocks): (Vec<&Problem>, Vec<_>) = problems
-            .iter()
-            .partition(|one| one.kind.has_unloadable_offsets());
+        let (offsets, blocks): (Vec<&Problem>, Vec<_>) =
+            problems.iter().partition(|one| one.kind.has_unloadable_offsets());
         let fixes = offsets.iter().filter_map(|one| {
             Some((
                 one.group()?.to_owned(),
@@ -41,21 +40,14 @@ impl Damage {
                 || offsets.iter().any(|one| one.kind != OFFSETS_FILE_REFUSED),
             offsets: Vec::from_iter(BTreeMap::from_iter(fixes)),
             brokers: Vec::from_iter(BTreeSet::from_iter(
-                blocks
-                    .iter()
-                    .filter_map(|one| Some(one.broker()?.to_owned())),
+                blocks.iter().filter_map(|one| Some(one.broker()?.to_owned())),
             )),
         }
     }
 
     /// What the plan would make of one of the problems. Its sentences name all groups or brokers.
     pub fn foreseen(&self, problem: &Problem) -> Option<Problem> {
-        let ids = Vec::from_iter(
-            self.offsets
-                .iter()
-                .take(NAMES_MAX + 1)
-                .map(|(id, _)| quoted(id)),
-        );
+        let ids = Vec::from_iter(self.offsets.iter().take(NAMES_MAX + 1).map(|(id, _)| quoted(id)));
         let (fact, described) = if problem.kind.has_unloadable_offsets() {
             let counted = |key, shown| {
                 Message::new(key)

@@ -48,11 +48,8 @@ impl<'a> PlanInputs<'a> {
     }
 
     pub(in crate::plan) fn judge(&self, plan: &'a Plan, facts: &'a Facts) -> Judged {
-        let (damaged, mut existing): (Vec<_>, Vec<_>) = self
-            .start
-            .problems
-            .iter()
-            .partition(self.reads_damaged_file(plan, facts));
+        let (damaged, mut existing): (Vec<_>, Vec<_>) =
+            self.start.problems.iter().partition(self.reads_damaged_file(plan, facts));
         let restarted = Vec::from_iter(facts.starts(plan).flat_map(|step| &step.brokers));
         let is_cured = |one: &mut &Problem| {
             has_only_restarts(self.changes) && one.ends_with_restart_of(&restarted)
@@ -61,11 +58,8 @@ impl<'a> PlanInputs<'a> {
         let (version, damage) = (self.start.version, Damage::of(&damaged, self.start.version));
         let outage =
             Outage::of(plan).map(|outage| outage.problem(plan, keys::PLAN_REASON_OUTAGE, &[]));
-        let remedies = if outage.is_some() {
-            vec![Remedy::KeepBrokerRunning]
-        } else {
-            damage.repairs()
-        };
+        let remedies =
+            if outage.is_some() { vec![Remedy::KeepBrokerRunning] } else { damage.repairs() };
         let foreseen = outage
             .into_iter()
             .chain(damaged.iter().filter_map(|one| damage.foreseen(one)))
@@ -99,11 +93,8 @@ impl<'a> PlanInputs<'a> {
             answer.notes.push(risk.with("kaas", version.variant()));
         }
         if plan.bill.recovery_seconds > 0 {
-            let list = if assessment.can_proceed() {
-                &mut answer.limits
-            } else {
-                &mut answer.notes
-            };
+            let list =
+                if assessment.can_proceed() { &mut answer.limits } else { &mut answer.notes };
             list.push(keys::PLAN_RECOVERY_OMITS.into());
         }
         if plan.moves > 0 && (facts.proposal.as_ref()).is_some_and(Proposal::changes_offsets) {
@@ -111,14 +102,9 @@ impl<'a> PlanInputs<'a> {
         }
         let hidden =
             (self.start.problems.iter()).filter(|one| one.kind == registry::UPGRADE_HIDES_OFFSETS);
-        let hidden = hidden
-            .filter_map(Problem::group)
-            .filter(|_| facts.has_restart);
+        let hidden = hidden.filter_map(Problem::group).filter(|_| facts.has_restart);
         answer.limits.extend(upgrade_warning(hidden));
-        let matters = assessment
-            .foreseen
-            .iter()
-            .any(|one| one.kind.depends_on_version());
+        let matters = assessment.foreseen.iter().any(|one| one.kind.depends_on_version());
         answer.limits.extend(version::limit(version, matters));
         judged
     }
@@ -133,9 +119,7 @@ impl<'a> PlanInputs<'a> {
             .iter()
             .filter(|one| one.kind.is_like(registry::GROUP_ID_IS_A_PATH))
             .filter(|one| !refuses || one.kind != registry::GROUP_ID_TOO_LONG);
-        let ids = Vec::from_iter(BTreeSet::from_iter(
-            unstored.clone().filter_map(Problem::group),
-        ));
+        let ids = Vec::from_iter(BTreeSet::from_iter(unstored.clone().filter_map(Problem::group)));
         let fact = listing(keys::PLAN_UNSTORED, &ids).filter(|_| plan.moves > 0);
         let mut all = Vec::from_iter(
             unstored
@@ -186,10 +170,7 @@ impl<'a> PlanInputs<'a> {
             };
             (
                 Standing::Risked,
-                (
-                    listing(keys::PLAN_ANSWER_UNSTORED, &ids).unwrap_or(headline),
-                    reason,
-                ),
+                (listing(keys::PLAN_ANSWER_UNSTORED, &ids).unwrap_or(headline), reason),
             )
         };
         all.push(
@@ -216,10 +197,7 @@ impl<'a> PlanInputs<'a> {
         let sends_sigterm = |change: &Change| {
             matches!(
                 change,
-                Change::Restart {
-                    how: ShutdownMode::Crash | ShutdownMode::Replace,
-                    ..
-                }
+                Change::Restart { how: ShutdownMode::Crash | ShutdownMode::Replace, .. }
             )
         };
         !self.changes.iter().all(sends_sigterm) && scaled_to(plan, facts).is_none()
@@ -229,17 +207,11 @@ impl<'a> PlanInputs<'a> {
     fn reads_damaged_file(&self, plan: &'a Plan, facts: &'a Facts) -> impl Fn(&&Problem) -> bool {
         let moved = LazyCell::new(|| {
             BTreeSet::from_iter(
-                plan.steps
-                    .iter()
-                    .flat_map(|step| &step.moved)
-                    .map(|moved| &*moved.group_id),
+                plan.steps.iter().flat_map(|step| &step.moved).map(|moved| &*moved.group_id),
             )
         });
         let started = BTreeSet::from_iter(
-            facts
-                .starts(plan)
-                .flat_map(|step| &step.brokers)
-                .map(String::as_str),
+            facts.starts(plan).flat_map(|step| &step.brokers).map(String::as_str),
         );
         move |one| {
             one.kind.has_unloadable_offsets()
@@ -266,13 +238,8 @@ impl<'a> PlanInputs<'a> {
             true => Remedy::restart(plan, facts, method),
             false => Remedy::change(plan, facts, self.start.has_stateful_set),
         };
-        let adds_broker = facts
-            .step_kinds
-            .iter()
-            .any(|kind| matches!(kind, StepKind::Add));
-        let steps = [step]
-            .into_iter()
-            .chain(adds_broker.then_some(Remedy::CheckCertificate));
+        let adds_broker = facts.step_kinds.iter().any(|kind| matches!(kind, StepKind::Add));
+        let steps = [step].into_iter().chain(adds_broker.then_some(Remedy::CheckCertificate));
         if facts.exposed.is_empty() && self.awaited(plan, facts).next().is_none() {
             let is_loaded = plan.has_one_broker() && version.surely(|kaas| kaas.loads_on_use);
             let join = (plan.moves > 0 && !is_loaded).then_some(Remedy::LoadOffsets(version));
@@ -285,11 +252,7 @@ impl<'a> PlanInputs<'a> {
         [stop]
             .into_iter()
             .chain(steps)
-            .chain([
-                Remedy::LoadOffsets(version),
-                Remedy::StartConsumers,
-                Remedy::CheckResult,
-            ])
+            .chain([Remedy::LoadOffsets(version), Remedy::StartConsumers, Remedy::CheckResult])
             .collect()
     }
 }

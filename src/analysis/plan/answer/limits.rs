@@ -15,9 +15,7 @@ impl Assessment<'_> {
         let (mut failures, mut all) = (Vec::new(), coverage(self.plan, &[]));
         if facts.requires_go {
             failures.extend(
-                own.reasons
-                    .into_iter()
-                    .filter(|reason| !own.coverage.missing.contains(reason)),
+                own.reasons.into_iter().filter(|reason| !own.coverage.missing.contains(reason)),
             );
             all = own.coverage;
         }
@@ -49,9 +47,7 @@ impl Assessment<'_> {
         exceeded.dedup();
         let mut exceeded = exceeded.into_iter();
         let has_failed = facts.requires_go && status == GateStatus::Failed;
-        let cause = match (!has_failed || self.veto().is_none())
-            .then(|| exceeded.next())
-            .flatten()
+        let cause = match (!has_failed || self.veto().is_none()).then(|| exceeded.next()).flatten()
         {
             Some(check) => Some((GateStatus::Failed, check.about(keys::PLAN_GATE_EXCEEDED))),
             None if has_failed => None,
@@ -60,9 +56,7 @@ impl Assessment<'_> {
                 .next()
                 .map(|check| (GateStatus::Unknown, check.about(keys::PLAN_GATE_UNKNOWN))),
         };
-        answer.limits = exceeded
-            .map(|check| check.about(keys::PLAN_LIMIT_EXCEEDED))
-            .collect();
+        answer.limits = exceeded.map(|check| check.about(keys::PLAN_LIMIT_EXCEEDED)).collect();
         answer.notes = facts
             .checks(GateStatus::Passed)
             .map(|check| check.about(keys::PLAN_LIMIT_PASSED))
@@ -82,10 +76,7 @@ impl Assessment<'_> {
         let facts = self.facts;
         let obstacle = self.obstacle();
         let mut said = Vec::from_iter(
-            obstacle
-                .iter()
-                .filter(|_| self.veto().is_none())
-                .map(|one| one.reason.clone()),
+            obstacle.iter().filter(|_| self.veto().is_none()).map(|one| one.reason.clone()),
         );
         said.extend(answer.steps.iter().map(|step| step.prose()));
         let mut add = |list: &mut Vec<Message>, text: &Message, shown: &Message| {
@@ -94,10 +85,7 @@ impl Assessment<'_> {
                 list.push(shown.clone());
             }
         };
-        for lack in facts
-            .checks(GateStatus::Unknown)
-            .filter_map(|check| check.missing.first())
-        {
+        for lack in facts.checks(GateStatus::Unknown).filter_map(|check| check.missing.first()) {
             add(&mut answer.limits, &lack.text, &lack.with_flags);
         }
         let is_damaged = self
@@ -106,11 +94,7 @@ impl Assessment<'_> {
         for (lacks, is_limit) in [(&facts.gaps, is_damaged), (&facts.caveats, self.is_go())] {
             for lack in lacks {
                 add(
-                    if is_limit {
-                        &mut answer.limits
-                    } else {
-                        &mut answer.notes
-                    },
+                    if is_limit { &mut answer.limits } else { &mut answer.notes },
                     &lack.text,
                     &lack.text,
                 );
@@ -118,23 +102,14 @@ impl Assessment<'_> {
         }
         if let Some((text, is_pressing)) = self.other_problems() {
             add(
-                if is_pressing && self.is_go() {
-                    &mut answer.limits
-                } else {
-                    &mut answer.notes
-                },
+                if is_pressing && self.is_go() { &mut answer.limits } else { &mut answer.notes },
                 &text,
                 &text,
             );
         }
         // A go has the killed controller as its reason.
-        for note in self
-            .plan
-            .bill
-            .killed_controller()
-            .filter(|_| !self.is_go())
-            .iter()
-            .chain(&facts.notes)
+        for note in
+            self.plan.bill.killed_controller().filter(|_| !self.is_go()).iter().chain(&facts.notes)
         {
             add(&mut answer.notes, note, note);
         }

@@ -28,11 +28,7 @@ pub(super) use self::advice::Method;
 /// The problems of the cluster that stop a plan.
 const READINESS: &[Condition] = &[Condition::Restart, Condition::Unpredictable];
 /// The same, with those that the plan would cause.
-const POLICY: &[Condition] = &[
-    Condition::Worse,
-    Condition::Restart,
-    Condition::Unpredictable,
-];
+const POLICY: &[Condition] = &[Condition::Worse, Condition::Restart, Condition::Unpredictable];
 
 /// What a plan means for the operator.
 pub(super) struct Assessment<'a> {
@@ -90,16 +86,11 @@ impl Assessment<'_> {
         let urgency = answer.urgency.map(|urgency| sentence(urgency.describe().1));
         let text = urgency
             .into_iter()
-            .rfold(sentence(answer.conclusion.clone()), |rest, first| {
-                then(first, rest)
-            });
+            .rfold(sentence(answer.conclusion.clone()), |rest, first| then(first, rest));
         let (decision, decision_text) = self.facts.has_restart.then_some((decision, text)).unzip();
         Judged {
             answer,
-            verdict: Verdict {
-                decision,
-                decision_text,
-            },
+            verdict: Verdict { decision, decision_text },
             culprits: self.culprits(),
             gate: self.with_limit_gates(gate),
         }
@@ -122,9 +113,7 @@ impl Assessment<'_> {
     /// The result apart from any limits. The first words of the answer follow from it.
     fn gate(&self) -> Gate {
         let mut coverage = coverage(self.plan, &self.facts.gaps);
-        coverage
-            .missing
-            .extend((!self.has_file_times).then(|| keys::PLAN_REASON_TIMES.into()));
+        coverage.missing.extend((!self.has_file_times).then(|| keys::PLAN_REASON_TIMES.into()));
         judge(self.judged_problems(), coverage, POLICY)
     }
 
@@ -135,18 +124,12 @@ impl Assessment<'_> {
             && facts.gaps.is_empty()
             && self.has_file_times
             && facts.is_within_limits();
-        if can_pass && !each.iter().any(Vec::is_empty) {
-            each.concat()
-        } else {
-            Vec::new()
-        }
+        if can_pass && !each.iter().any(Vec::is_empty) { each.concat() } else { Vec::new() }
     }
 
     /// The worst harm that another plan or a repair would avoid.
     pub fn veto(&self) -> Option<&Problem> {
-        self.foreseen
-            .iter()
-            .find(|one| one.standing == Standing::Foreseen)
+        self.foreseen.iter().find(|one| one.standing == Standing::Foreseen)
     }
 
     /// Whether at most a risk stops the plan.
@@ -164,8 +147,7 @@ impl Assessment<'_> {
     }
 
     fn has_open_risk(&self) -> bool {
-        self.risk()
-            .is_some_and(|one| one.standing == Standing::Risked)
+        self.risk().is_some_and(|one| one.standing == Standing::Risked)
     }
 
     fn answer(&self, status: GateStatus) -> Answer {
@@ -184,9 +166,7 @@ impl Assessment<'_> {
         answer.costs = self.costs();
         answer.can_erase_offsets =
             self.facts.system == System::Kaas && has_risk && self.can_proceed();
-        answer.costs.scope = answer
-            .can_erase_offsets
-            .then(|| keys::PLAN_COST_SCOPE.into());
+        answer.costs.scope = answer.can_erase_offsets.then(|| keys::PLAN_COST_SCOPE.into());
         answer.costs.is_avoidable = answer.can_erase_offsets;
         answer.steps = advice.iter().map(Remedy::step_of_plan).collect();
         answer = answer.with_harms(self.harms());
@@ -218,13 +198,9 @@ impl Assessment<'_> {
                 let is_described = stated.is_some_and(|stated| {
                     stated.kind.is_like(kind) && stated.detail != Detail::OfStep
                 });
-                let harm = Harm::of(
-                    kind,
-                    if is_veto { Tone::Error } else { Tone::Warning },
-                    facts,
-                )
-                .foreseen()
-                .described_if(is_described);
+                let harm = Harm::of(kind, if is_veto { Tone::Error } else { Tone::Warning }, facts)
+                    .foreseen()
+                    .described_if(is_described);
                 Some(Harm {
                     kinds: grouped(own.iter().map(|one| (one.kind.name, ())))
                         .into_iter()
@@ -239,10 +215,7 @@ impl Assessment<'_> {
     /// The conclusion and its reason.
     fn conclusion(&self) -> (Message, Message) {
         if self.restarts_only_broker() {
-            return (
-                keys::PLAN_ANSWER_ONLY_BROKER.into(),
-                keys::PLAN_REASON_ONLY_BROKER.into(),
-            );
+            return (keys::PLAN_ANSWER_ONLY_BROKER.into(), keys::PLAN_REASON_ONLY_BROKER.into());
         }
         let stated = self.veto().or(self.risk());
         let described = stated.and_then(|one| one.headline.clone().zip(one.reason.clone()));
@@ -273,9 +246,7 @@ impl Assessment<'_> {
             .foreseen
             .iter()
             .filter(|one| one.standing == Standing::Foreseen && one.detail != Detail::OfStep);
-        vetoes
-            .next()
-            .is_some_and(|one| one.kind == registry::COMMITS_FAIL)
+        vetoes.next().is_some_and(|one| one.kind == registry::COMMITS_FAIL)
             && vetoes.all(|one| one.kind == registry::QUORUM_LOST)
             && self.facts.has_restart
             && self.plan.load.len() == 1
@@ -308,11 +279,8 @@ impl Assessment<'_> {
     }
 
     fn restart_of_only_broker(&self) -> Vec<Remedy<'_>> {
-        let restart = self
-            .procedure
-            .iter()
-            .filter(|one| matches!(one, Remedy::Restart { .. }))
-            .cloned();
+        let restart =
+            self.procedure.iter().filter(|one| matches!(one, Remedy::Restart { .. })).cloned();
         let steps = match self.facts.system {
             System::Kafka => self.procedure.clone(),
             System::Kaas if self.version.surely(|kaas| kaas.loads_on_use) => self.procedure.clone(),

@@ -24,15 +24,9 @@ pub(super) struct Obstacle<'a> {
 
 impl Assessment<'_> {
     pub(super) fn obstacle(&self) -> Option<Obstacle<'_>> {
-        let frozen = self
-            .existing
-            .iter()
-            .filter(|one| one.kind.suspects_freeze());
+        let frozen = self.existing.iter().filter(|one| one.kind.suspects_freeze());
         let suspects = Vec::from_iter(frozen.filter_map(|one| one.broker()));
-        let errors = self
-            .existing
-            .iter()
-            .filter(|one| one.kind.severity == Severity::Error);
+        let errors = self.existing.iter().filter(|one| one.kind.severity == Severity::Error);
         let (reason, remedy, needs_new_plan) = if let Some(hold) = self.hold() {
             // Its harm has the repair, unless the answer begins with another.
             let remedy = if self.veto().is_some() {
@@ -44,11 +38,7 @@ impl Assessment<'_> {
         } else if let Some(gap) = self.facts.gaps.first() {
             (gap.text.clone(), Remedy::CompleteInput, true)
         } else if !suspects.is_empty() {
-            (
-                keys::PLAN_NOTE_FROZEN.into(),
-                Remedy::CheckSuspects(suspects),
-                true,
-            )
+            (keys::PLAN_NOTE_FROZEN.into(), Remedy::CheckSuspects(suspects), true)
         } else if let count @ 1.. = u32_of(errors.count()) {
             (
                 Message::new(keys::PLAN_REASON_ERRORS).with("count", count),
@@ -56,25 +46,13 @@ impl Assessment<'_> {
                 true,
             )
         } else if self.existing.iter().any(|one| one.kind.suspects_broker()) {
-            (
-                keys::PLAN_NOTE_NO_COMMITS.into(),
-                Remedy::CheckInactiveBroker,
-                false,
-            )
+            (keys::PLAN_NOTE_NO_COMMITS.into(), Remedy::CheckInactiveBroker, false)
         } else if !self.has_file_times {
-            (
-                keys::PLAN_REASON_TIMES.into(),
-                Remedy::CheckAllBrokers,
-                false,
-            )
+            (keys::PLAN_REASON_TIMES.into(), Remedy::CheckAllBrokers, false)
         } else {
             return None;
         };
-        Some(Obstacle {
-            reason,
-            remedy,
-            needs_new_plan,
-        })
+        Some(Obstacle { reason, remedy, needs_new_plan })
     }
 
     /// The first problem for which `guard` would not run a step either.
@@ -118,12 +96,7 @@ impl Assessment<'_> {
             one.kind.severity != Severity::Info && status_of(one, READINESS) == GateStatus::Passed
         });
         let names = BTreeSet::from_iter(others.clone().map(|one| one.kind.name));
-        let is_pressing = others
-            .clone()
-            .any(|one| one.kind.urgency <= Urgency::ActSoon);
-        Some((
-            Message::new(keys::PLAN_OTHER_PROBLEMS).naming("items", listed(names))?,
-            is_pressing,
-        ))
+        let is_pressing = others.clone().any(|one| one.kind.urgency <= Urgency::ActSoon);
+        Some((Message::new(keys::PLAN_OTHER_PROBLEMS).naming("items", listed(names))?, is_pressing))
     }
 }

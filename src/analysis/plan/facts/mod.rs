@@ -63,17 +63,11 @@ pub struct Lack {
 impl Lack {
     pub fn new(text: impl Into<Message>) -> Self {
         let text = text.into();
-        Self {
-            with_flags: text.clone(),
-            text,
-        }
+        Self { with_flags: text.clone(), text }
     }
 
     pub fn counted([text, with_flags]: [Key; 2], count: u32) -> Option<Self> {
-        Some(Self {
-            text: counted(text, count)?,
-            with_flags: counted(with_flags, count)?,
-        })
+        Some(Self { text: counted(text, count)?, with_flags: counted(with_flags, count)? })
     }
 
     /// The rebalances of groups whose partitions are unknown.
@@ -116,16 +110,12 @@ pub struct Partitions {
 impl Facts {
     /// The limits with this result.
     pub fn checks(&self, status: GateStatus) -> impl Iterator<Item = &Check> {
-        self.limits
-            .iter()
-            .filter(move |check| check.status == status)
+        self.limits.iter().filter(move |check| check.status == status)
     }
 
     /// Whether every limit is known to hold.
     pub fn is_within_limits(&self) -> bool {
-        self.limits
-            .iter()
-            .all(|check| check.status == GateStatus::Passed)
+        self.limits.iter().all(|check| check.status == GateStatus::Passed)
     }
 
     /// The steps in which brokers start, whether they are new or restarted.
@@ -139,8 +129,6 @@ impl Facts {
 
 impl Partitions {
     pub fn message(self, key: Key) -> Message {
-        Message::new(key)
-            .with("count", self.count)
-            .with("total", self.total)
+        Message::new(key).with("count", self.count).with("total", self.total)
     }
 }

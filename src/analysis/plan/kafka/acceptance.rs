@@ -18,10 +18,7 @@ pub(super) fn too_few_replicas(topic: &str) -> Subject {
 }
 
 pub(super) fn accepted_conditions(replicas: &Replicas, ignore: &mut Ignore) -> BTreeSet<Subject> {
-    let weak = replicas
-        .partitions
-        .iter()
-        .filter(|one| one.in_any_restart().is_some());
+    let weak = replicas.partitions.iter().filter(|one| one.in_any_restart().is_some());
     let mut all = BTreeSet::from_iter(weak.map(|one| too_few_replicas(&one.topic)));
     let codes = [
         registry::TOO_FEW_CONTROLLERS.name,
@@ -42,10 +39,8 @@ impl KafkaPlanner<'_> {
         if self.needs_missing_controllers() || self.needs_missing_replicas() {
             return Vec::new();
         }
-        let others = self
-            .problems
-            .iter()
-            .filter(|one| one.holds_restart() && !one.kind.lacks_replicas());
+        let others =
+            self.problems.iter().filter(|one| one.holds_restart() && !one.kind.lacks_replicas());
         let others = Vec::from_iter(others.flat_map(Problem::subjects));
         let partitions = replication::failing(&self.holds, &self.replicas);
         by_partition([partitions, others.clone()].concat())

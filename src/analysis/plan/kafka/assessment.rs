@@ -36,12 +36,8 @@ impl KafkaPlanner<'_> {
     ) -> Judged {
         let (plan, voters_left) = (&prediction.plan, self.voters_left());
         let mut foreseen = self.foreseen(prediction);
-        for risk in foreseen
-            .iter_mut()
-            .filter(|one| one.standing == Standing::Risked)
-        {
-            risk.subjects_mut()
-                .retain(|subject| !self.accepted.contains(subject));
+        for risk in foreseen.iter_mut().filter(|one| one.standing == Standing::Risked) {
+            risk.subjects_mut().retain(|subject| !self.accepted.contains(subject));
             if risk.subjects().is_empty() {
                 risk.standing = Standing::Changed;
             }
@@ -73,9 +69,7 @@ impl KafkaPlanner<'_> {
         };
         let mut judged = assessment.judge();
         let answer = &mut judged.answer;
-        answer
-            .notes
-            .splice(..0, further_steps(&assessment.foreseen));
+        answer.notes.splice(..0, further_steps(&assessment.foreseen));
         if !self.replicas.is_complete {
             answer.limits.push(keys::TABLES_PLAN_OTHER_TOPICS.into());
         }
@@ -117,20 +111,13 @@ impl KafkaPlanner<'_> {
         Method::Own {
             election,
             ends_with_leader: has_others && restarted().next_back() == leader,
-            unseen: restarted()
-                .filter(|id| !self.leaves_sign(**id))
-                .map(u32::to_string)
-                .collect(),
+            unseen: restarted().filter(|id| !self.leaves_sign(**id)).map(u32::to_string).collect(),
         }
     }
 
     /// `guard` sees that a broker has restarted if it no longer leads the offsets partitions that prefer it.
     fn leaves_sign(&self, id: u32) -> bool {
-        let mut led = self
-            .tables
-            .partitions()
-            .iter()
-            .filter(|row| row.leader == Some(id));
+        let mut led = self.tables.partitions().iter().filter(|row| row.leader == Some(id));
         led.clone().all(|row| row.successor().is_some())
             && led.any(|row| row.replicas.first() == Some(&id))
     }
@@ -151,11 +138,7 @@ impl KafkaPlanner<'_> {
 
     /// Kafka's tool refuses a reassignment while another is running.
     fn can_reassign(&self) -> bool {
-        !self
-            .replicas
-            .partitions
-            .iter()
-            .any(Partition::is_being_reassigned)
+        !self.replicas.partitions.iter().any(Partition::is_being_reassigned)
     }
 
     /// Lost partitions come first, because their loss is permanent.
@@ -169,17 +152,11 @@ impl KafkaPlanner<'_> {
             .map(|outage| outage.problem(plan, keys::TABLES_PLAN_REASON_OUTAGE, &causes));
         let unwritable = self.partitions(prediction.unwritable).map(|partitions| {
             let effect = partitions.message(keys::TABLES_PLAN_UNWRITABLE);
-            let reason = causes
-                .iter()
-                .cloned()
-                .fold(keys::TABLES_PLAN_REASON_UNWRITABLE.into(), then);
-            Problem::of(
-                registry::COMMITS_FAIL,
-                Standing::Foreseen,
-                sentence(effect.clone()),
-            )
-            .concluding((effect, reason))
-            .about([])
+            let reason =
+                causes.iter().cloned().fold(keys::TABLES_PLAN_REASON_UNWRITABLE.into(), then);
+            Problem::of(registry::COMMITS_FAIL, Standing::Foreseen, sentence(effect.clone()))
+                .concluding((effect, reason))
+                .about([])
         });
         let described = prediction.conclusion(&causes);
         let [lost, offline, below] = STATES.map(|state| prediction.problems(state, &described));
@@ -190,9 +167,7 @@ impl KafkaPlanner<'_> {
         ];
         // A harm has room for a few facts, which must show both states.
         let mut in_turns = Vec::from_iter(
-            [offline, below]
-                .into_iter()
-                .flat_map(|own| own.into_iter().enumerate()),
+            [offline, below].into_iter().flat_map(|own| own.into_iter().enumerate()),
         );
         in_turns.sort_by_key(|(turn, _)| *turn);
         [
@@ -212,27 +187,16 @@ impl KafkaPlanner<'_> {
 
     /// The replicas on the brokers that the plan removes.
     fn stranded(&self) -> Option<Problem> {
-        let removals = self
-            .steps
-            .iter()
-            .filter(|step| step.action == Action::Remove);
+        let removals = self.steps.iter().filter(|step| step.action == Action::Remove);
         let removed = Vec::from_iter(removals.flat_map(|step| &step.brokers));
-        let replicas = self
-            .replicas
-            .partitions
-            .iter()
-            .flat_map(|one| &one.row.replicas);
+        let replicas = self.replicas.partitions.iter().flat_map(|one| &one.row.replicas);
         let risk = counted(
             keys::TABLES_PLAN_STRANDED,
             replicas.filter(|id| removed.contains(id)).count(),
         )?;
         Some(
-            Problem::of(
-                registry::REPLICAS_LEFT,
-                Standing::Risked,
-                sentence(risk.clone()),
-            )
-            .concluding((risk, keys::TABLES_PLAN_REASON_STRANDED.into())),
+            Problem::of(registry::REPLICAS_LEFT, Standing::Risked, sentence(risk.clone()))
+                .concluding((risk, keys::TABLES_PLAN_REASON_STRANDED.into())),
         )
     }
 }
@@ -274,10 +238,7 @@ impl Prediction {
             Message::new(key)
                 .with("count", u32_of(topics.len()))
                 .with("items", first_few(&topics, SHOWN)),
-            causes
-                .iter()
-                .cloned()
-                .rfold(readers, |rest, cause| then(cause, rest)),
+            causes.iter().cloned().rfold(readers, |rest, cause| then(cause, rest)),
         )
     }
 
@@ -300,9 +261,7 @@ impl Prediction {
                 )
                 .about_each(Field::Topic, topics),
             };
-            problem
-                .concluding(described.clone())
-                .detailed(Detail::OfStep)
+            problem.concluding(described.clone()).detailed(Detail::OfStep)
         };
         self.failures(state).map(problem).collect()
     }
@@ -312,9 +271,7 @@ impl Prediction {
 fn further_steps(foreseen: &[Problem]) -> impl Iterator<Item = Message> {
     let of_steps = foreseen.iter().filter(|one| one.detail == Detail::OfStep);
     let by_kind = grouped(of_steps.map(|one| (one.kind.name, one.message.clone())));
-    by_kind
-        .into_iter()
-        .flat_map(|(_, facts)| facts.into_iter().skip(Harm::FACTS_MAX))
+    by_kind.into_iter().flat_map(|(_, facts)| facts.into_iter().skip(Harm::FACTS_MAX))
 }
 
 /// Says which partitions a step makes unavailable.

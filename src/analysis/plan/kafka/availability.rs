@@ -58,19 +58,14 @@ pub(super) fn causes(
     replicas: &Replicas,
     worse: &[Unavailable],
 ) -> BTreeSet<Cause> {
-    let vetoes = worse
-        .iter()
-        .filter(|one| one.severity >= FailureSeverity::Veto);
+    let vetoes = worse.iter().filter(|one| one.severity >= FailureSeverity::Veto);
     let vetoes = BTreeSet::from_iter(vetoes.map(|one| (&*one.topic, one.partition)));
     let mut causes = BTreeSet::new();
     for (first, row) in replicas.partitions.iter().zip(&all.partitions) {
         if !(first.holds_offsets() && row.is_unwritable() || vetoes.contains(&first.place())) {
             continue;
         }
-        let (before, now) = (
-            Vec::from_iter(missing(&first.row)),
-            Vec::from_iter(missing(row)),
-        );
+        let (before, now) = (Vec::from_iter(missing(&first.row)), Vec::from_iter(missing(row)));
         if row.replicas.iter().any(|id| !all.brokers.contains(id)) {
             causes.insert(Cause::Removal);
             continue;
@@ -84,11 +79,7 @@ pub(super) fn causes(
                 State::without_one_of(row.replicas.len(), row.min_isr).is_some(),
             ),
         ];
-        causes.extend(
-            found
-                .into_iter()
-                .filter_map(|(cause, applies)| applies.then_some(cause)),
-        );
+        causes.extend(found.into_iter().filter_map(|(cause, applies)| applies.then_some(cause)));
     }
     causes
 }
@@ -109,12 +100,7 @@ pub(super) fn apply(step: &Step, all: &mut Leadership, replicas: &Replicas) -> V
         } else {
             FailureSeverity::Veto
         };
-        Some(Unavailable {
-            topic: partition.topic.clone(),
-            partition: row.index,
-            state,
-            severity,
-        })
+        Some(Unavailable { topic: partition.topic.clone(), partition: row.index, state, severity })
     });
     worse.collect()
 }

@@ -50,19 +50,9 @@ impl KafkaPlanner<'_> {
         let groups = (!self.tables.has_all_groups).then(|| lack(Unchecked::GroupList));
         let check = |limit: &Limit| {
             let mut missing = Vec::from_iter(replaced.clone());
-            missing.extend(
-                self.tables
-                    .unread
-                    .first()
-                    .cloned()
-                    .map(Unchecked::UnreadLine)
-                    .map(lack),
-            );
-            missing.extend(
-                min_isr
-                    .clone()
-                    .filter(|_| limit.metric.depends_on_service()),
-            );
+            missing
+                .extend(self.tables.unread.first().cloned().map(Unchecked::UnreadLine).map(lack));
+            missing.extend(min_isr.clone().filter(|_| limit.metric.depends_on_service()));
             // Unknown groups matter only if a partition on which they could be is affected.
             let unknown_moves = groups.clone().filter(|_| !prediction.moved.is_empty());
             missing.extend(match limit.metric {
@@ -86,9 +76,7 @@ impl KafkaPlanner<'_> {
             )
         });
         let notes = [
-            Lack::unmeasured(plan)
-                .filter(|_| prediction.unwritable == 0)
-                .map(|lack| lack.text),
+            Lack::unmeasured(plan).filter(|_| prediction.unwritable == 0).map(|lack| lack.text),
             leaders.clone().filter(|_| plan.moves > 0).map(sentence),
             ends_elsewhere(plan),
         ];
@@ -108,13 +96,7 @@ impl KafkaPlanner<'_> {
                 .unwrap_or_else(|| about_moves(keys::PLAN_VERDICT_NONE, plan)),
             has_kill: self.steps.iter().any(|step| step.action == Action::Kill),
             limits: options.limits.iter().map(check).collect(),
-            gaps: replaced
-                .iter()
-                .chain(&unread)
-                .chain(&min_isr)
-                .chain(&groups)
-                .cloned()
-                .collect(),
+            gaps: replaced.iter().chain(&unread).chain(&min_isr).chain(&groups).cloned().collect(),
             caveats: Vec::new(),
             notes: notes
                 .into_iter()
@@ -145,13 +127,9 @@ impl KafkaPlanner<'_> {
     }
 
     fn stopped_controllers(&self) -> Vec<u32> {
-        let stops = self
-            .steps
-            .iter()
-            .filter(|step| step.action.is_stop() && !step.is_of_restart);
+        let stops = self.steps.iter().filter(|step| step.action.is_stop() && !step.is_of_restart);
         let ids = stops.flat_map(|step| step.brokers.iter().copied());
-        ids.filter(|id| self.controllers.iter().any(|all| all.voters.contains(id)))
-            .collect()
+        ids.filter(|id| self.controllers.iter().any(|all| all.voters.contains(id))).collect()
     }
 
     pub(super) fn partitions(&self, count: u32) -> Option<Partitions> {

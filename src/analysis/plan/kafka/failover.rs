@@ -49,16 +49,10 @@ impl Estimates {
         impact.rebalances += estimate.rejoins;
         impact.unmeasured_rebalances += u32::from(group.consumed == 0) * estimate.rejoins;
         impact.unowned_seconds += (estimate.unconsumed_ms * group.consumed).div_ceil(1000);
-        impact.recovery_seconds = impact
-            .recovery_seconds
-            .max(estimate.elapsed_ms.div_ceil(1000));
+        impact.recovery_seconds = impact.recovery_seconds.max(estimate.elapsed_ms.div_ceil(1000));
         for (error, per_consumer) in &estimate.errors {
             let count = per_consumer * u64::from(group.consumers);
-            match impact
-                .refusals
-                .iter_mut()
-                .find(|known| known.error == *error)
-            {
+            match impact.refusals.iter_mut().find(|known| known.error == *error) {
                 Some(known) => known.count += count,
                 None => impact.refusals.push(ErrorCount { error, count }),
             }
@@ -95,10 +89,7 @@ async fn failover<P: Progress>(
 }
 
 fn stable_consumer(consumers: &Consumers) -> Result<Simulation, ModelError> {
-    let config = Config {
-        offsets_topic_num_partitions: 1,
-        ..Config::default()
-    };
+    let config = Config { offsets_topic_num_partitions: 1, ..Config::default() };
     let joined_at = config.group_initial_rebalance_delay_ms;
     let mut simulation = Simulation::new(&sim::Setup::Kafka(Setup {
         brokers: [COORDINATOR, "b1", "b2"].map(str::to_owned).into(),
@@ -126,9 +117,7 @@ fn stable_consumer(consumers: &Consumers) -> Result<Simulation, ModelError> {
 fn has_recovered(simulation: &Simulation) -> bool {
     simulation.clients().get(CONSUMER).is_some_and(|consumer| {
         consumer.state() == State::Stable
-            && consumer
-                .coordinator()
-                .is_some_and(|id| &**id != COORDINATOR)
+            && consumer.coordinator().is_some_and(|id| &**id != COORDINATOR)
     })
 }
 

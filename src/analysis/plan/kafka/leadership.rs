@@ -48,17 +48,9 @@ pub(super) struct Leadership {
 impl Leadership {
     /// Follows the first `count` partitions of `replicas`.
     pub fn of(tables: &Tables, replicas: &Replicas, stuck: &[Vec<u32>], count: usize) -> Self {
-        let has_elr = tables
-            .offsets_topic
-            .as_ref()
-            .is_some_and(|topic| topic.reports_elr());
-        let mut partitions = Vec::from_iter(
-            replicas
-                .partitions
-                .iter()
-                .take(count)
-                .map(|one| one.row.clone()),
-        );
+        let has_elr = tables.offsets_topic.as_ref().is_some_and(|topic| topic.reports_elr());
+        let mut partitions =
+            Vec::from_iter(replicas.partitions.iter().take(count).map(|one| one.row.clone()));
         // Without ELR, an offline partition keeps its last in-sync replica in the ISR.
         for row in partitions.iter_mut().filter(|row| row.leader.is_none()) {
             row.elr.append(&mut row.isr);
@@ -66,17 +58,8 @@ impl Leadership {
         let replica_sets = partitions.iter().map(|row| {
             let min_isr = row.min_isr.filter(|_| has_elr).map_or(1, usize_of);
             // A table that names no candidate does not show which replica led last.
-            let last_known = if row.elr.is_empty() {
-                &row.replicas
-            } else {
-                &row.elr
-            };
-            ReplicaSets::new(
-                row.isr.clone(),
-                row.elr.clone(),
-                last_known.clone(),
-                min_isr,
-            )
+            let last_known = if row.elr.is_empty() { &row.replicas } else { &row.elr };
+            ReplicaSets::new(row.isr.clone(), row.elr.clone(), last_known.clone(), min_isr)
         });
         Self {
             replica_sets: replica_sets.collect(),
@@ -94,10 +77,7 @@ impl Leadership {
 
     pub fn apply(&mut self, action: Action, brokers: &[u32]) {
         let mut unclean = Vec::new();
-        for id in brokers
-            .iter()
-            .filter(|id| !self.dedicated_controllers.contains(id))
-        {
+        for id in brokers.iter().filter(|id| !self.dedicated_controllers.contains(id)) {
             match action {
                 Action::Start | Action::Add => {
                     self.brokers.insert(*id);
@@ -119,10 +99,8 @@ impl Leadership {
                 }
             }
         }
-        let (mut rows, mut all_sets) = (
-            std::mem::take(&mut self.partitions),
-            std::mem::take(&mut self.replica_sets),
-        );
+        let (mut rows, mut all_sets) =
+            (std::mem::take(&mut self.partitions), std::mem::take(&mut self.replica_sets));
         for ((row, sets), stuck) in rows.iter_mut().zip(&mut all_sets).zip(&self.stuck) {
             if !row.replicas.iter().any(|id| brokers.contains(id)) {
                 continue;
@@ -130,12 +108,8 @@ impl Leadership {
             sets.fence(|id| !self.running.contains(id));
             unclean.iter().for_each(|id| sets.register_unclean(id));
             self.expand_isr(row, sets, stuck);
-            row.isr = Vec::from_iter(
-                row.replicas
-                    .iter()
-                    .copied()
-                    .filter(|id| sets.isr.contains(id)),
-            );
+            row.isr =
+                Vec::from_iter(row.replicas.iter().copied().filter(|id| sets.isr.contains(id)));
             row.leader = self.elect(row);
         }
         (self.partitions, self.replica_sets) = (rows, all_sets);
@@ -143,11 +117,7 @@ impl Leadership {
 
     /// An offline partition waits until one of its candidates starts.
     fn expand_isr(&self, row: &OffsetsPartition, sets: &mut ReplicaSets<u32>, stuck: &[u32]) {
-        let available = if row.leader.is_some() {
-            &self.running
-        } else {
-            &self.started
-        };
+        let available = if row.leader.is_some() { &self.running } else { &self.started };
         let can_lead = |id: &&u32| available.contains(id) && sets.candidates().contains(id);
         if let Some(leader) = row.replicas.iter().find(can_lead) {
             let started = row.replicas.iter().filter(|id| self.started.contains(id));

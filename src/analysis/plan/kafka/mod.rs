@@ -122,12 +122,7 @@ impl<'t> KafkaPlanner<'t> {
         let changes = changes_for_brokers(changes, &mut brokers)?;
         let leader = Controllers::of(extras).map(|all| all.leader);
         let steps = steps::expand(Leadership::of(tables, &replicas, &[], 0), &changes, leader)?;
-        let input = Input {
-            whole: tables,
-            judged: tables,
-            extras,
-            replicas: &replicas,
-        };
+        let input = Input { whole: tables, judged: tables, extras, replicas: &replicas };
         let mut problems = detectors::kafka::all(input, ignore);
         // No leader moves without a quorum, so a plan cannot ignore its loss.
         problems.retain(|one| one.kind != registry::QUORUM_LOST);
@@ -143,9 +138,7 @@ impl<'t> KafkaPlanner<'t> {
             extras: extras.clone(),
             controllers: Controllers::of(extras),
             quorum_loss: Controllers::of(extras).and_then(|before| {
-                QuorumLoss::find(&before, &steps, |id| {
-                    ignore.covers(&controllers::subject(id))
-                })
+                QuorumLoss::find(&before, &steps, |id| ignore.covers(&controllers::subject(id)))
             }),
 
             unseen: unseen::all(tables, extras),
@@ -189,21 +182,14 @@ impl<'t> KafkaPlanner<'t> {
             for moved in steps.chain(&mut plan.moved) {
                 moved.group_id = pseudonym(&moved.group_id).into();
             }
-            prediction
-                .readers
-                .iter_mut()
-                .for_each(|id| *id = pseudonym(id));
+            prediction.readers.iter_mut().for_each(|id| *id = pseudonym(id));
             let mut pseudonym = self.tables.topic_pseudonyms();
             for one in prediction.unavailable.iter_mut().flatten() {
                 one.topic = pseudonym(&one.topic).into();
             }
         }
         let mut judged = self.judge(&prediction, &facts, &problems);
-        judged.culprits = if redact {
-            Vec::new()
-        } else {
-            self.acceptable(judged.culprits)
-        };
+        judged.culprits = if redact { Vec::new() } else { self.acceptable(judged.culprits) };
         let rollout = Rollout::of(prediction.plan, &options.consumers);
         Ok(AnsweredRollout {
             unavailable: prediction.unavailable,
@@ -258,15 +244,9 @@ impl<'t> KafkaPlanner<'t> {
         }
         prediction.readers = readers(self.tables, &prediction.worst().1);
         let plan = &mut prediction.plan;
-        let touched = plan
-            .steps
-            .iter()
-            .flat_map(|step| &step.moved)
-            .map(|moved| &moved.group_id);
+        let touched = plan.steps.iter().flat_map(|step| &step.moved).map(|moved| &moved.group_id);
         plan.touched = u32_of(touched.collect::<BTreeSet<_>>().len());
-        plan.moved = moves(&handovers(&start, &state), &groups)
-            .map(|(_, moved)| moved)
-            .collect();
+        plan.moved = moves(&handovers(&start, &state), &groups).map(|(_, moved)| moved).collect();
         Ok(prediction)
     }
 
@@ -284,9 +264,7 @@ impl<'t> KafkaPlanner<'t> {
             let is_declared_active = options.active == Active::All || listed.contains(id);
             let members = group.and_then(|group| group.known_members());
             let members = members.filter(|count| *count > 0 || !is_declared_active);
-            let topics = group
-                .into_iter()
-                .flat_map(|group| group.consumed_topics().into_values());
+            let topics = group.into_iter().flat_map(|group| group.consumed_topics().into_values());
             PlannedGroup {
                 id: id.into(),
                 partition: usize_of(self.tables.partition_of(id)),
@@ -332,13 +310,8 @@ impl Prediction {
     fn worst(&self) -> (FailureSeverity, BTreeSet<&str>) {
         let all = self.unavailable.iter().flatten();
         let all = all.filter(|one| one.severity > FailureSeverity::None);
-        let worst = all
-            .clone()
-            .map(|one| one.severity)
-            .fold(FailureSeverity::None, Ord::max);
-        let topics = all
-            .filter(|one| one.severity == worst)
-            .map(|one| &*one.topic);
+        let worst = all.clone().map(|one| one.severity).fold(FailureSeverity::None, Ord::max);
+        let topics = all.filter(|one| one.severity == worst).map(|one| &*one.topic);
         (worst, topics.collect())
     }
 
@@ -352,10 +325,7 @@ impl Prediction {
         let handovers = handovers(before, after);
         let (mut bill, mut moved) = (Impact::default(), Vec::new());
         let is_served = |group: &PlannedGroup| {
-            after
-                .partitions
-                .get(group.partition)
-                .is_some_and(|row| !row.is_unwritable())
+            after.partitions.get(group.partition).is_some_and(|row| !row.is_unwritable())
         };
         for (group, group_move) in moves(&handovers, groups) {
             if group.consumers > 0 && is_served(group) {
@@ -365,12 +335,8 @@ impl Prediction {
             moved.push(group_move);
         }
         // An outage lasts for an unknown time, which must not read as zero.
-        let stopped = u32_of(
-            groups
-                .iter()
-                .filter(|group| group.consumers > 0 && !is_served(group))
-                .count(),
-        );
+        let stopped =
+            u32_of(groups.iter().filter(|group| group.consumers > 0 && !is_served(group)).count());
         bill.unmeasured_rebalances += stopped;
         self.plan.bill.unmeasured_rebalances += stopped;
         let unwritable = after.partitions.iter().filter(|row| row.is_unwritable());
@@ -394,24 +360,22 @@ impl Prediction {
 /// The changes of leader, by partition.
 fn handovers(before: &Leadership, after: &Leadership) -> BTreeMap<usize, Arc<Handover>> {
     let pairs = before.partitions.iter().zip(&after.partitions);
-    let changed = pairs
-        .filter(|(old, new)| old.leader != new.leader)
-        .map(|(old, new)| {
-            let (key, rule) = match new.leader {
-                None => (keys::TABLES_MOVE_OFFLINE, rules::ELECTION),
-                Some(id) if new.replicas.first() == Some(&id) => {
-                    (keys::TABLES_MOVE_PREFERRED, rules::PREFERRED_LEADER)
-                }
-                Some(_) => (keys::TABLES_MOVE_ELECTED, rules::ELECTION),
-            };
-            let handover = Handover {
-                from: old.leader.map(|id| id.to_string().into()),
-                to: new.leader.map(|id| id.to_string().into()),
-                reason: Message::new(key).with("partition", new.index),
-                rule: RuleId::Coordinator(rule),
-            };
-            (usize_of(new.index), Arc::new(handover))
-        });
+    let changed = pairs.filter(|(old, new)| old.leader != new.leader).map(|(old, new)| {
+        let (key, rule) = match new.leader {
+            None => (keys::TABLES_MOVE_OFFLINE, rules::ELECTION),
+            Some(id) if new.replicas.first() == Some(&id) => {
+                (keys::TABLES_MOVE_PREFERRED, rules::PREFERRED_LEADER)
+            }
+            Some(_) => (keys::TABLES_MOVE_ELECTED, rules::ELECTION),
+        };
+        let handover = Handover {
+            from: old.leader.map(|id| id.to_string().into()),
+            to: new.leader.map(|id| id.to_string().into()),
+            reason: Message::new(key).with("partition", new.index),
+            rule: RuleId::Coordinator(rule),
+        };
+        (usize_of(new.index), Arc::new(handover))
+    });
     changed.collect()
 }
 
@@ -427,11 +391,8 @@ fn moves<'g>(
 }
 
 fn loads(state: &Leadership, groups: &[PlannedGroup]) -> Vec<Load> {
-    let counts = tally(
-        groups
-            .iter()
-            .filter_map(|group| state.partitions.get(group.partition)?.leader),
-    );
+    let counts =
+        tally(groups.iter().filter_map(|group| state.partitions.get(group.partition)?.leader));
     let load = |id: &u32| Load {
         broker: id.to_string().into(),
         entries: 0,

@@ -50,11 +50,7 @@ impl QuorumLoss {
             if !step.action.is_stop() || now.spare().is_some() {
                 continue;
             }
-            let loss = |cause| Self {
-                action: step.describe().1,
-                after: now.clone(),
-                cause,
-            };
+            let loss = |cause| Self { action: step.describe().1, after: now.clone(), cause };
             if !now.behind.is_disjoint(&before.behind) {
                 return Some(loss(Cause::Behind));
             }
@@ -110,10 +106,7 @@ impl VotersLeft {
         let removals = steps.iter().filter(|step| step.action == Action::Remove);
         let removed = BTreeSet::from_iter(removals.flat_map(|step| &step.brokers).copied());
         let ids = &removed & &before.voters;
-        (!ids.is_empty()).then(|| Self {
-            ids,
-            before: before.clone(),
-        })
+        (!ids.is_empty()).then(|| Self { ids, before: before.clone() })
     }
 
     pub fn problem(&self) -> Problem {
@@ -125,16 +118,9 @@ impl VotersLeft {
             .with("working", u32_of(total - self.ids.len()))
             .with("total", u32_of(total))
             .with("needed", u32_of(self.before.majority()))
-            .with(
-                "spare",
-                u32_of((total - self.ids.len()).saturating_sub(self.before.majority())),
-            );
-        Problem::of(
-            registry::VOTERS_LEFT,
-            Standing::Risked,
-            sentence(conclusion.clone()),
-        )
-        .concluding((conclusion, reason))
+            .with("spare", u32_of((total - self.ids.len()).saturating_sub(self.before.majority())));
+        Problem::of(registry::VOTERS_LEFT, Standing::Risked, sentence(conclusion.clone()))
+            .concluding((conclusion, reason))
     }
 
     pub fn remedy(&self) -> Remedy<'static> {

@@ -36,18 +36,9 @@ impl Step {
     pub fn describe(&self) -> (&'static str, Message) {
         let (code, text) = self.kind().describe();
         let count = u32_of(self.brokers.len());
-        let noun = if self.has_controller {
-            keys::TABLES_NODES
-        } else {
-            keys::TABLES_BROKERS
-        };
-        let brokers = Message::new(noun)
-            .with("count", count)
-            .with("items", listed(&self.brokers));
-        (
-            code,
-            text.with("broker", vec![brokers]).with("count", count),
-        )
+        let noun = if self.has_controller { keys::TABLES_NODES } else { keys::TABLES_BROKERS };
+        let brokers = Message::new(noun).with("count", count).with("items", listed(&self.brokers));
+        (code, text.with("broker", vec![brokers]).with("count", count))
     }
 }
 
@@ -84,11 +75,7 @@ fn steps_of(
             .ok_or_else(|| unknown(name))
     };
     let (action, id) = match change {
-        Change::Restart {
-            restart,
-            how,
-            batch,
-        } => {
+        Change::Restart { restart, how, batch } => {
             let ids: Vec<u32> = match restart {
                 BrokerSelection::All(_) => {
                     let mut ids = Vec::from_iter(state.running.iter().rev().copied());
@@ -100,9 +87,7 @@ fn steps_of(
                 }
             };
             let batches = ids.chunks(usize_of(batch.get()));
-            return Ok(batches
-                .flat_map(|ids| restart_steps(state, ids, *how))
-                .collect());
+            return Ok(batches.flat_map(|ids| restart_steps(state, ids, *how)).collect());
         }
         Change::Down { down } => (Action::Kill, known(down)?),
         Change::Drain { drain } => (Action::Demote, known(drain)?),
@@ -111,10 +96,7 @@ fn steps_of(
             (Action::Remove, emptied.map_or_else(|| known(remove), Ok)?)
         }
         Change::Add { add } if known(add).is_ok() => {
-            return Err(ModelError::BrokerExists {
-                broker: add.clone(),
-            }
-            .message());
+            return Err(ModelError::BrokerExists { broker: add.clone() }.message());
         }
         Change::Add { add } => (Action::Add, broker_id(add).ok_or_else(|| unknown(add))?),
         Change::Rule { .. } => return Err(Message::new(keys::TABLES_PLAN_RULE)),
@@ -129,18 +111,12 @@ fn steps_of(
 
 /// A controlled shutdown already drains a Kafka broker, so only SIGKILL differs.
 fn restart_steps(state: &Leadership, ids: &[u32], how: ShutdownMode) -> [Step; 2] {
-    let stop = if how == ShutdownMode::Kill {
-        Action::Kill
-    } else {
-        Action::Shutdown
-    };
+    let stop = if how == ShutdownMode::Kill { Action::Kill } else { Action::Shutdown };
     [stop, Action::Start].map(|action| Step {
         action,
         brokers: ids.to_vec(),
         is_of_restart: true,
-        has_controller: ids
-            .iter()
-            .any(|id| state.dedicated_controllers.contains(id)),
+        has_controller: ids.iter().any(|id| state.dedicated_controllers.contains(id)),
     })
 }
 

@@ -38,20 +38,13 @@ impl Partition {
     /// Whether it fails as badly when all replicas are in sync, whichever one stops.
     fn always_fails(&self, state: usize) -> bool {
         let complete = self.replicas.iter().copied().collect();
-        let sound = Self {
-            complete,
-            ..self.clone()
-        };
-        self.replicas
-            .iter()
-            .all(|id| sound.state(&[*id].into(), &[].into()) >= state)
+        let sound = Self { complete, ..self.clone() };
+        self.replicas.iter().all(|id| sound.state(&[*id].into(), &[].into()) >= state)
     }
 }
 
 fn some_of(mut all: Vec<u64>, count: u64, random: &mut Random) -> Vec<u64> {
-    (0..count)
-        .map(|_| all.remove(random.below(all.len() as u64) as usize))
-        .collect()
+    (0..count).map(|_| all.remove(random.below(all.len() as u64) as usize)).collect()
 }
 
 /// The offsets topic is on the first three of up to eight brokers.
@@ -80,10 +73,7 @@ fn cluster(random: &mut Random) -> (Vec<Partition>, String) {
             let replicas = some_of((0..brokers).collect(), factor, random);
             let mut complete = BTreeSet::from_iter(replicas.clone());
             complete.retain(|id| *id == replicas[0] || !may_lag || random.below(8) > 0);
-            let (all, isr) = (
-                list(replicas.iter().collect()),
-                list(complete.iter().collect()),
-            );
+            let (all, isr) = (list(replicas.iter().collect()), list(complete.iter().collect()));
             writeln!(text, "\tTopic: {topic}\tPartition: {index}\tLeader: {}\tReplicas: {all}\tIsr: {isr}\tElr: \tLastKnownElr: ", replicas[0]).unwrap();
             partitions.push(Partition {
                 topic: topic.clone(),
@@ -122,10 +112,7 @@ fn changes(mut running: Vec<u64>, random: &mut Random) -> (Value, Vec<(&'static 
 
 #[test]
 fn a_plan_agrees_with_a_count_of_replicas_in_every_step() {
-    let (states, verdicts) = (
-        Tally::new(&STATES[1..]),
-        Tally::new(&["Go", "Hold", "No-go"]),
-    );
+    let (states, verdicts) = (Tally::new(&STATES[1..]), Tally::new(&["Go", "Hold", "No-go"]));
     every_seed(300, |seed, _| {
         let random = &mut Random::new(seed);
         let (mut partitions, text) = cluster(random);
@@ -142,15 +129,10 @@ fn a_plan_agrees_with_a_count_of_replicas_in_every_step() {
         let options = PlanOptions::default();
         let planner =
             KafkaPlanner::of_copy(&tables, &extras, &json::parse(&changes).unwrap(), ignore);
-        let planned = planner
-            .unwrap()
-            .answered_rollout(&options, false, &|| ())
-            .unwrap();
+        let planned = planner.unwrap().answered_rollout(&options, false, &|| ()).unwrap();
         assert_eq!(planned.unavailable.len(), steps.len(), "{text}{changes}");
 
-        let is_lagging = partitions
-            .iter()
-            .any(|one| one.complete.len() < one.replicas.len());
+        let is_lagging = partitions.iter().any(|one| one.complete.len() < one.replicas.len());
         let mut verdict = if is_lagging { "Hold" } else { "Go" };
         let (mut down, mut removed) = (BTreeSet::new(), BTreeSet::new());
         for ((kind, ids), named) in steps.iter().zip(&planned.unavailable) {
@@ -161,8 +143,7 @@ fn a_plan_agrees_with_a_count_of_replicas_in_every_step() {
             let mut expected = Vec::new();
             for (one, before) in partitions.iter_mut().zip(before) {
                 if *kind == "start" && one.state(&down, &removed) < 2 {
-                    one.complete
-                        .extend(ids.iter().filter(|id| one.replicas.contains(id)));
+                    one.complete.extend(ids.iter().filter(|id| one.replicas.contains(id)));
                 }
                 let state = one.state(&down, &removed);
                 if state > before {
@@ -177,17 +158,11 @@ fn a_plan_agrees_with_a_count_of_replicas_in_every_step() {
                     verdict = "No-go";
                 }
             }
-            assert_eq!(
-                json!(named),
-                json!(expected),
-                "{text}{changes}\n{kind} {ids:?}"
-            );
+            assert_eq!(json!(named), json!(expected), "{text}{changes}\n{kind} {ids:?}");
         }
         verdicts.count(verdict);
         let conclusion = planned.answer.conclusion.text();
-        let stated = ["Hold", "No-go"]
-            .into_iter()
-            .find(|word| conclusion.starts_with(word));
+        let stated = ["Hold", "No-go"].into_iter().find(|word| conclusion.starts_with(word));
         assert_eq!(
             (planned.gate.unwrap().exit_code, stated.unwrap_or("Go")),
             (u8::from(verdict != "Go"), verdict),

@@ -10,26 +10,12 @@ use super::read;
 const HEADER: &str =
     "GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG CONSUMER-ID HOST CLIENT-ID";
 /// What stands before the first cell, between two, and after the last.
-const LAYOUTS: [[&str; 3]; 5] = [
-    ["", "  ", ""],
-    ["", ";", ""],
-    ["", "\t", ""],
-    ["\"", "\",\"", "\""],
-    ["| ", " | ", " |"],
-];
+const LAYOUTS: [[&str; 3]; 5] =
+    [["", "  ", ""], ["", ";", ""], ["", "\t", ""], ["\"", "\",\"", "\""], ["| ", " | ", " |"]];
 
 fn row(partition: usize, end: &str) -> Vec<String> {
-    let cells = [
-        "billing",
-        "orders",
-        &partition.to_string(),
-        "0",
-        end,
-        end,
-        "m-1",
-        "/192.0.2.1",
-        "app",
-    ];
+    let cells =
+        ["billing", "orders", &partition.to_string(), "0", end, end, "m-1", "/192.0.2.1", "app"];
     Vec::from_iter(cells.map(str::to_owned))
 }
 
@@ -40,20 +26,14 @@ fn table([start, separator, end]: [&str; 3], added: Option<(Index, Vec<String>)>
         rows.insert(place.index(rows.len() + 1), row);
     }
     rows.insert(0, HEADER.split(' ').map(str::to_owned).collect());
-    String::from_iter(
-        rows.iter()
-            .map(|cells| format!("{start}{}{end}\n", cells.join(separator))),
-    )
+    String::from_iter(rows.iter().map(|cells| format!("{start}{}{end}\n", cells.join(separator))))
 }
 
 fn exit_code(text: &str) -> u8 {
     let tables = read(text);
     let conditions = Conditions::parse(&["lag>1000".to_owned()], false).unwrap();
     conditions
-        .judge_tables(&orrery_analysis::tables::Analysis::new(
-            &tables,
-            &mut Default::default(),
-        ))
+        .judge_tables(&orrery_analysis::tables::Analysis::new(&tables, &mut Default::default()))
         .gate
         .exit_code
 }
@@ -96,11 +76,7 @@ fn a_line_that_may_hide_lag_is_named() {
         (&spaces, "Total - - 10 90015 90005", 2),
         (&spaces, "search total 0 10 90010 90000", 2),
         (&spaces, "\nsearch orders 0 1,0 90,01 9.0E4 m-2 /h app", 2),
-        (
-            &csv,
-            "\nsearch,orders,0,10,90010,90000,m-2,/h,app,note: x",
-            2,
-        ),
+        (&csv, "\nsearch,orders,0,10,90010,90000,m-2,/h,app,note: x", 2),
         (&csv, "billing,orders,3,1000,13000,12,m-1,/h,app", 2),
     ] {
         assert_eq!(exit_code(&format!("{table}{line}\n")), expected, "{line}");

@@ -74,17 +74,10 @@ fn parse(text: &str) -> Vec<Line> {
         let units = Vec::from_iter(line.encode_utf16());
         let ends = starts.iter().skip(1).copied().chain([units.len()]);
         let cell = |(start, end): (&usize, usize)| {
-            String::from_utf16(&units[*start..end])
-                .unwrap()
-                .trim()
-                .to_owned()
+            String::from_utf16(&units[*start..end]).unwrap().trim().to_owned()
         };
         let cells = starts.iter().zip(ends).map(cell).collect();
-        if is_header {
-            Line::Header(cells)
-        } else {
-            Line::Row(cells)
-        }
+        if is_header { Line::Header(cells) } else { Line::Row(cells) }
     };
     text.lines().map(line).collect()
 }
@@ -124,17 +117,12 @@ fn written(lines: &[Line], format: Format, ranks: &[u64]) -> Vec<String> {
         };
         let quoted = |cell: &str| format!("\"{}\"", cell.replace('"', "\"\""));
         match format {
-            Format::Aligned => joined(
-                &|cell| cell.to_owned() + &" ".repeat(width - length(cell)),
-                " ",
-            ),
+            Format::Aligned => {
+                joined(&|cell| cell.to_owned() + &" ".repeat(width - length(cell)), " ")
+            }
             Format::Separated(mark) => joined(
                 &|cell| {
-                    if cell.contains([mark, '"']) {
-                        quoted(cell)
-                    } else {
-                        cell.to_owned()
-                    }
+                    if cell.contains([mark, '"']) { quoted(cell) } else { cell.to_owned() }
                 },
                 &mark.to_string(),
             ),
@@ -171,10 +159,7 @@ pub fn damaged(recording: &str, random: &mut Random) -> (String, Vec<String>, bo
         let error = random.one_of(&ERRORS);
         // kubectl and ssh do not end the line that they interrupt.
         let is_transport = ERRORS[..12].contains(&error) && !error.starts_with("E0");
-        match lines
-            .last_mut()
-            .filter(|_| is_transport && random.below(2) == 0)
-        {
+        match lines.last_mut().filter(|_| is_transport && random.below(2) == 0) {
             Some(last) => {
                 *last = last
                     .chars()
@@ -196,11 +181,7 @@ pub fn damaged(recording: &str, random: &mut Random) -> (String, Vec<String>, bo
         };
         names.push(format!("U+{:04X}", u32::from(space)));
     }
-    (
-        random.one_of(&["", "\u{feff}"]).to_owned() + &text,
-        names,
-        !is_cut,
-    )
+    (random.one_of(&["", "\u{feff}"]).to_owned() + &text, names, !is_cut)
 }
 
 /// The exit code of a lag gate and the lags that were read. `None` if the text is refused.
@@ -209,16 +190,10 @@ fn checked(text: &str, limit: u64) -> Option<(u8, BTreeMap<String, u64>)> {
     let conditions = Conditions::parse(&[format!("lag>{limit}")], false).unwrap();
     let report = analyze(&tables);
     let gate = conditions
-        .judge_tables(&orrery_analysis::tables::Analysis::new(
-            &tables,
-            &mut Default::default(),
-        ))
+        .judge_tables(&orrery_analysis::tables::Analysis::new(&tables, &mut Default::default()))
         .gate;
     assert!(gate.exit_code == 0 || !gate.reasons.is_empty(), "{text}");
-    let lags = report
-        .groups
-        .into_iter()
-        .filter_map(|group| Some((group.group_id, group.lag?)));
+    let lags = report.groups.into_iter().filter_map(|group| Some((group.group_id, group.lag?)));
     Some((gate.exit_code, lags.collect()))
 }
 
@@ -267,9 +242,8 @@ fn a_damaged_table_gives_the_clean_result_or_names_the_cause() {
         };
         faults.entry(fault).or_default().push((seed, names));
     });
-    let counts = faults
-        .iter()
-        .map(|(fault, cases)| (fault, cases.len(), &cases[..cases.len().min(8)]));
+    let counts =
+        faults.iter().map(|(fault, cases)| (fault, cases.len(), &cases[..cases.len().min(8)]));
     assert!(faults.is_empty(), "{:?}", Vec::from_iter(counts));
 }
 
@@ -278,45 +252,23 @@ fn reported_tables_do_not_pass() {
     let lags = BTreeMap::from([("billing".to_owned(), 13_500), ("search".to_owned(), 4)]);
     for name in ["damaged/no-break-spaces.txt", "damaged/column-order.csv"] {
         assert!(is_table(&fixture(name)), "{name}");
-        assert_eq!(
-            checked(&fixture(name), 1_000),
-            Some((1, lags.clone())),
-            "{name}"
-        );
+        assert_eq!(checked(&fixture(name), 1_000), Some((1, lags.clone())), "{name}");
     }
-    assert_eq!(
-        checked(&fixture("damaged/killed-tool.txt"), 1_000)
-            .unwrap()
-            .0,
-        2
-    );
+    assert_eq!(checked(&fixture("damaged/killed-tool.txt"), 1_000).unwrap().0, 2);
 }
 
 #[test]
 fn only_an_error_after_output_is_an_interruption() {
     let table = fixture("catching-up/steady-before.txt");
     let exit_code = |text: String| checked(&text, u64::MAX).unwrap().0;
-    assert_eq!(
-        exit_code(format!("{table}Connection to bastion closed.\n")),
-        0
-    );
+    assert_eq!(exit_code(format!("{table}Connection to bastion closed.\n")), 0);
     for error in ERRORS {
         assert_eq!(exit_code(format!("{error}\n{table}")), 0, "{error}");
         // The text that is kept must give the same result.
         let tables = read(&format!("{table}{error}\n"));
-        assert_eq!(
-            Tables::of_files(&tables.files).unwrap().failures,
-            tables.failures,
-            "{error}"
-        );
-        let list = read(&format!(
-            "$ kafka-consumer-groups --list\nbilling\nsearch\n{error}\n"
-        ));
-        assert_eq!(
-            (list.groups.len(), list.has_all_groups),
-            (2, false),
-            "{error}"
-        );
+        assert_eq!(Tables::of_files(&tables.files).unwrap().failures, tables.failures, "{error}");
+        let list = read(&format!("$ kafka-consumer-groups --list\nbilling\nsearch\n{error}\n"));
+        assert_eq!((list.groups.len(), list.has_all_groups), (2, false), "{error}");
     }
 }
 
@@ -324,38 +276,26 @@ fn only_an_error_after_output_is_an_interruption() {
 fn an_id_keeps_its_own_no_break_space() {
     let text =
         "GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG\nnight\u{a0}job t 0 1 3 2\n";
-    assert_eq!(
-        checked(text, 2),
-        Some((0, BTreeMap::from([("night\u{a0}job".to_owned(), 2)])))
-    );
+    assert_eq!(checked(text, 2), Some((0, BTreeMap::from([("night\u{a0}job".to_owned(), 2)]))));
 }
 
 #[test]
 fn the_headline_names_an_interruption() {
     let report = analyze(&read(&fixture("damaged/killed-tool.txt")));
-    assert_eq!(
-        report.verdict.headline.text(),
-        "Incomplete: a command failed or was interrupted"
-    );
+    assert_eq!(report.verdict.headline.text(), "Incomplete: a command failed or was interrupted");
 }
 
 #[test]
 fn a_markdown_row_may_have_the_group_id_group_in_its_second_cell() {
     let text = "| HOST | GROUP | TOPIC | PARTITION | CURRENT-OFFSET | LOG-END-OFFSET | LAG |\n| - | GROUP | t | 0 | 1 | 8 | 7 |\n";
-    assert_eq!(
-        checked(text, 6),
-        Some((1, BTreeMap::from([("GROUP".to_owned(), 7)])))
-    );
+    assert_eq!(checked(text, 6), Some((1, BTreeMap::from([("GROUP".to_owned(), 7)]))));
 }
 
 #[test]
 fn text_after_a_table_is_told_from_damage() {
     let table = "GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG\ng t 0 1 3 2\n";
     for (text, expected) in [
-        (
-            "E0114 09:12:44.120331 4412 memcache.go:287] couldn't get resource list",
-            0,
-        ),
+        ("E0114 09:12:44.120331 4412 memcache.go:287] couldn't get resource list", 0),
         ("[2026-01-14 09:12:44,120] WARN Connection reset by peer", 0),
         ("\nThe consumer then logs this:\nerror: commit failed", 0),
         ("zsh: killed kafka-consumer-groups --describe", 2),
@@ -365,34 +305,20 @@ fn text_after_a_table_is_told_from_damage() {
             1,
         ),
     ] {
-        assert_eq!(
-            checked(&format!("{table}{text}\n"), 1_000).unwrap().0,
-            expected,
-            "{text}"
-        );
+        assert_eq!(checked(&format!("{table}{text}\n"), 1_000).unwrap().0, expected, "{text}");
     }
     // The lag of replicas is not that of a group.
-    assert_eq!(
-        checked("BROKER TOPIC PARTITION LAG\n1 t 0 5\n", 1_000),
-        None
-    );
+    assert_eq!(checked("BROKER TOPIC PARTITION LAG\n1 t 0 5\n", 1_000), None);
 }
 
 #[test]
 fn a_cut_inside_the_last_group_id_does_not_split_its_lag() {
     let table = "LAG,TOPIC,PARTITION,CURRENT-OFFSET,LOG-END-OFFSET,GROUP\n600,t,0,0,600,billing\n600,t,1,0,600,";
     for (end, expected) in [("bil", 2), ("billing", 1), ("bil\n", 0), ("search", 0)] {
-        assert_eq!(
-            checked(&format!("{table}{end}"), 1_000).unwrap().0,
-            expected,
-            "{end}"
-        );
+        assert_eq!(checked(&format!("{table}{end}"), 1_000).unwrap().0, expected, "{end}");
     }
     let tables = read(&format!("{table}bil"));
-    assert_eq!(
-        Tables::of_files(&tables.files).unwrap().unread,
-        tables.unread
-    );
+    assert_eq!(Tables::of_files(&tables.files).unwrap().unread, tables.unread);
 }
 
 #[test]
@@ -424,15 +350,8 @@ fn a_file_with_only_an_error_is_not_skipped_in_a_folder() {
     let table = File::new("groups.txt", fixture("catching-up/steady-before.txt"));
     for error in ERRORS {
         for start in ["", "Thu Jan  1 00:00:50 UTC 2026\n"] {
-            let files = [
-                table.clone(),
-                File::new("state.txt", format!("{start}{error}\n")),
-            ];
-            assert_eq!(
-                Tables::find(&files).unwrap().unwrap().failures.len(),
-                1,
-                "{start}{error}"
-            );
+            let files = [table.clone(), File::new("state.txt", format!("{start}{error}\n"))];
+            assert_eq!(Tables::find(&files).unwrap().unwrap().failures.len(), 1, "{start}{error}");
         }
     }
 }

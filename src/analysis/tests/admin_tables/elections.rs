@@ -36,16 +36,8 @@ fn the_planner_agrees_with_the_simulation() {
         for _ in 0..8 {
             let (id, kills) = (random.one_of(&BROKERS), random.one_of(&[false, true]));
             let broker = id.to_owned();
-            let stop = if kills {
-                Command::Kill { broker }
-            } else {
-                Command::Shutdown { broker }
-            };
-            let start = Command::Restart {
-                broker: id.to_owned(),
-                load_ms: 0,
-                config: Vec::new(),
-            };
+            let stop = if kills { Command::Kill { broker } } else { Command::Shutdown { broker } };
+            let start = Command::Restart { broker: id.to_owned(), load_ms: 0, config: Vec::new() };
             let is_down = kills && random.below(3) > 0;
             changes.push(match is_down {
                 true => json!({"down": id}),
@@ -89,10 +81,8 @@ fn removing_the_only_eligible_replica_makes_no_other_eligible() {
          \tTopic: __consumer_offsets\tPartition: 0\tLeader: none\tReplicas: 1,2\tIsr: \tElr: 2\tLastKnownElr: 2\n",
     );
     let changes = json::parse(r#"[{"remove": "2"}, {"restart": ["1"]}]"#).unwrap();
-    let options = PlanOptions {
-        active: Active::These(["g".into()].into()),
-        ..PlanOptions::default()
-    };
+    let options =
+        PlanOptions { active: Active::These(["g".into()].into()), ..PlanOptions::default() };
     let planner = KafkaPlanner::new(&tables, &changes).unwrap();
     let plan = planner.rollout(&options, false).unwrap().plan;
     assert_eq!(plan.steps.last().unwrap().unserved, 1);

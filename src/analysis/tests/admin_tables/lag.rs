@@ -14,10 +14,7 @@ use super::{HEALTHY, fixture, healthy, read};
 fn table(rows: &[(i64, i64, &str)]) -> String {
     let row = |(index, (committed, end, member)): (usize, &(i64, i64, &str))| match committed {
         -1 => format!("g t {index} - {end} - {member} /h c\n"),
-        _ => format!(
-            "g t {index} {committed} {end} {} {member} /h c\n",
-            end - committed
-        ),
+        _ => format!("g t {index} {committed} {end} {} {member} /h c\n", end - committed),
     };
     let header =
         "GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG CONSUMER-ID HOST CLIENT-ID\n";
@@ -37,11 +34,8 @@ fn a_gate_judges_the_trends() {
                 Snapshot::of_tables(&after, &extras),
             )
         };
-        let mut compared = Compared::of(
-            evidence,
-            Request::new(&["stalled".to_owned()], None).unwrap(),
-        )
-        .unwrap();
+        let mut compared =
+            Compared::of(evidence, Request::new(&["stalled".to_owned()], None).unwrap()).unwrap();
         compared.judgement().as_ref().unwrap().gate.exit_code
     };
     assert_eq!([10, 900].map(exit_code), [1, 0]);
@@ -49,39 +43,20 @@ fn a_gate_judges_the_trends() {
 
 #[test]
 fn lag_is_located_and_judged() {
-    let lag = analyze(&read(&table(&[
-        (0, 10, "a"),
-        (0, 300, "b"),
-        (0, 295, "a"),
-        (-1, 7, "b"),
-    ])))
-    .lag
-    .unwrap();
+    let lag = analyze(&read(&table(&[(0, 10, "a"), (0, 300, "b"), (0, 295, "a"), (-1, 7, "b")])))
+        .lag
+        .unwrap();
+    assert_eq!((lag.total, lag.is_lower_bound, lag.topics[0].partitions), (605, true, 3));
     assert_eq!(
-        (lag.total, lag.is_lower_bound, lag.topics[0].partitions),
-        (605, true, 3)
-    );
-    assert_eq!(
-        (
-            lag.partitions[0].partition,
-            &*lag.members[0].member_id,
-            lag.members[0].lag
-        ),
+        (lag.partitions[0].partition, &*lag.members[0].member_id, lag.members[0].lag),
         (1, "a", 305)
     );
 
-    let many: Vec<_> = (0..12)
-        .map(|n| (0, 500, ["a", "b", "c"].get(n).copied().unwrap_or("a")))
-        .collect();
+    let many: Vec<_> =
+        (0..12).map(|n| (0, 500, ["a", "b", "c"].get(n).copied().unwrap_or("a"))).collect();
     let cases: [(&[_], _); 6] = [
-        (
-            &[(0, 99, "-")],
-            Some(("finding-empty-group-lag-small", Severity::Info)),
-        ),
-        (
-            &[(0, 100, "-")],
-            Some(("finding-empty-group-lag", Severity::Warning)),
-        ),
+        (&[(0, 99, "-")], Some(("finding-empty-group-lag-small", Severity::Info))),
+        (&[(0, 100, "-")], Some(("finding-empty-group-lag", Severity::Warning))),
         (&[(0, 999, "a"), (0, 0, "b")], None),
         (&[(0, 90_000, "a"), (0, 80_000, "b")], None),
         (
@@ -92,9 +67,7 @@ fn lag_is_located_and_judged() {
     ];
     for (rows, expected) in cases {
         let found = analyze(&read(&table(rows))).findings;
-        let first = found
-            .first()
-            .map(|finding| (finding.message.key.id, finding.kind.severity));
+        let first = found.first().map(|finding| (finding.message.key.id, finding.kind.severity));
         assert_eq!(first, expected, "{rows:?}");
     }
 }
@@ -108,10 +81,7 @@ fn a_lagging_cluster_is_healthy_only_within_a_limit() {
     let tables = read(&text);
     let report = analyze(&tables);
     assert_eq!(report.verdict.status, Status::Inconclusive);
-    assert_eq!(
-        report.verdict.headline.text(),
-        "Group \"atlas\" has a lag of 3,000 records"
-    );
+    assert_eq!(report.verdict.headline.text(), "Group \"atlas\" has a lag of 3,000 records");
     for (fail_on, exit_code) in [("error", 2), ("lag>3000", 0), ("lag>2999", 1)] {
         let conditions = Conditions::parse(&[fail_on.to_owned()], true).unwrap();
         assert_eq!(
@@ -139,16 +109,10 @@ fn a_lag_limit_never_passes_for_lack_of_data() {
         (format!("{small}g t 1 0 9"), 2),
         (format!("{small}..."), 2),
         (format!("{small}\nGROUP STATE\nother Stable\n"), 2),
-        (
-            format!("{small}Error: Executing consumer group command failed due to a timeout"),
-            2,
-        ),
+        (format!("{small}Error: Executing consumer group command failed due to a timeout"), 2),
         (healthy(&["offsets-topic"]), 2),
         (healthy(&["state"]), 2),
-        (
-            "TOPIC PARTITION LAG\nt 0 900\nTOPIC PARTITION LAG\nu 0 0".to_owned(),
-            2,
-        ),
+        ("TOPIC PARTITION LAG\nt 0 900\nTOPIC PARTITION LAG\nu 0 0".to_owned(), 2),
     ];
     let conditions = Conditions::parse(&["LAG > 100".to_owned()], false).unwrap();
     for (text, exit_code) in cases {
@@ -175,33 +139,18 @@ fn two_tables_give_the_trend_and_the_time_left() {
         ([(1_000, 7_100), (7_000, 7_100)], Trend::Stalled, None),
         ([(1_500, 8_000), (1_500, 8_000)], Trend::Slow, None),
         ([(1_050, 7_100), (7_000, 7_100)], Trend::Slow, None),
-        (
-            [(4_000, 8_000), (4_000, 8_000)],
-            Trend::CatchingUp,
-            Some(120),
-        ),
+        ([(4_000, 8_000), (4_000, 8_000)], Trend::CatchingUp, Some(120)),
         // The slower member decides.
-        (
-            [(3_000, 8_000), (7_000, 8_000)],
-            Trend::CatchingUp,
-            Some(300),
-        ),
+        ([(3_000, 8_000), (7_000, 8_000)], Trend::CatchingUp, Some(300)),
         ([(7_990, 8_000), (8_000, 8_000)], Trend::CaughtUp, None),
         ([(0, 8_000), (4_000, 8_000)], Trend::Reset, None),
         ([(-1, 8_000), (-1, 8_000)], Trend::Unknown, None),
     ];
     for (offsets, trend, seconds_left) in cases {
         let [first, second] = offsets;
-        let after = read(&table(&[
-            (first.0, first.1, "a"),
-            (second.0, second.1, "b"),
-        ]));
+        let after = read(&table(&[(first.0, first.1, "a"), (second.0, second.1, "b")]));
         let group = &diff(&before, &after, Some(60_000)).groups[0];
-        assert_eq!(
-            (group.trend, group.seconds_left),
-            (trend, seconds_left),
-            "{offsets:?}"
-        );
+        assert_eq!((group.trend, group.seconds_left), (trend, seconds_left), "{offsets:?}");
         assert_eq!(diff(&before, &after, None).groups[0].seconds_left, None);
         let swapped = diff(&after, &before, None);
         assert_eq!(swapped.reversed, trend != Trend::Unknown, "{offsets:?}");
@@ -215,11 +164,7 @@ fn caught_up_needs_every_consumed_partition() {
         (idle.clone(), table(&[(5, 6, "a")]), Trend::CaughtUp),
         (idle.clone(), table(&[(5, 7, "a")]), Trend::Unknown),
         (idle.clone(), table(&[(5, 30, "a")]), Trend::Stalled),
-        (
-            idle.clone(),
-            table(&[(5, 5, "a"), (1, 900, "a")]),
-            Trend::Unknown,
-        ),
+        (idle.clone(), table(&[(5, 5, "a"), (1, 900, "a")]), Trend::Unknown),
         (idle.clone(), format!("{idle}g t 1 1"), Trend::Unknown),
         (
             format!("{idle}g u 0 1 1 0 b /h c"),
@@ -249,9 +194,7 @@ fn the_times_come_from_date_watch_or_a_prefix() {
             )
         },
         |minute, text| {
-            text.lines()
-                .map(|line| format!("2026-03-09T09:1{minute}:02.5Z {line}\n"))
-                .collect()
+            text.lines().map(|line| format!("2026-03-09T09:1{minute}:02.5Z {line}\n")).collect()
         },
     ];
     for stamp in stamps {
@@ -279,11 +222,7 @@ fn trends_and_times_agree_with_a_real_broker() {
     };
     let (backlog, steady) = (compare(""), compare("steady-"));
     let find = |groups: &[GroupTrend], id: &str| {
-        groups
-            .iter()
-            .find(|group| group.group_id == id)
-            .unwrap()
-            .clone()
+        groups.iter().find(|group| group.group_id == id).unwrap().clone()
     };
     // The measured seconds, and the allowed error in percent.
     let cases = [
@@ -295,10 +234,7 @@ fn trends_and_times_agree_with_a_real_broker() {
     ];
     for (id, measured, percent) in cases {
         let left = find(&backlog, id).seconds_left.expect(id);
-        assert!(
-            left.abs_diff(measured) * 100 <= measured * percent,
-            "{id}: {left}"
-        );
+        assert!(left.abs_diff(measured) * 100 <= measured * percent, "{id}: {left}");
         assert_eq!(find(&steady, id).trend, Trend::CaughtUp, "{id}");
     }
     for groups in [&backlog, &steady] {
@@ -315,11 +251,7 @@ fn progress_is_judged_against_what_arrived() {
         ([(2_300, 3_420, "a"); 2], Some(120_000), Trend::CaughtUp),
         ([(2_300, 3_420, "a"); 2], None, Trend::Unknown),
         ([(1_500, 3_420, "a"); 2], Some(120_000), Trend::Slow),
-        (
-            [(93_400, 93_420, "a"), (1_000, 1_600, "a")],
-            Some(120_000),
-            Trend::Stalled,
-        ),
+        ([(93_400, 93_420, "a"), (1_000, 1_600, "a")], Some(120_000), Trend::Stalled),
     ] {
         let found = diff(&before, &read(&table(&rows)), interval_ms);
         assert_eq!(found.groups[0].trend, trend, "{rows:?}");
@@ -341,10 +273,7 @@ fn date_is_read_in_other_locales() {
         assert_eq!(time(date), expected, "{date}");
     }
     // A month in another language leaves the time unknown. The French "mar." is Tuesday.
-    for date in [
-        "Di 9. Mär 10:10:00 CET 2027",
-        "mar. 06 avril 2027 09:10:00 UTC",
-    ] {
+    for date in ["Di 9. Mär 10:10:00 CET 2027", "mar. 06 avril 2027 09:10:00 UTC"] {
         assert_eq!(time(date), None, "{date}");
     }
 }
@@ -357,10 +286,7 @@ struct Diff {
 fn diff(before: &Tables, after: &Tables, interval_ms: Option<u64>) -> Diff {
     let extras = Default::default();
     let [first, second] = [before, after].map(|tables| Snapshot::of_tables(tables, &extras));
-    let evidence = Evidence {
-        interval_ms,
-        ..Evidence::of(first, second)
-    };
+    let evidence = Evidence { interval_ms, ..Evidence::of(first, second) };
     let compared = ComparedTables::of(evidence, [before, after], Default::default()).unwrap();
     Diff {
         groups: compared.groups.iter().map(|group| group.report()).collect(),

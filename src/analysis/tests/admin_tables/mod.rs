@@ -11,28 +11,15 @@ mod reading;
 
 use orrery_input::tables::Tables;
 
-const HEALTHY: [&str; 6] = [
-    "offsets-topic",
-    "list",
-    "list-state-type",
-    "describe",
-    "members",
-    "state",
-];
+const HEALTHY: [&str; 6] =
+    ["offsets-topic", "list", "list-state-type", "describe", "members", "state"];
 
 pub fn fixture(name: &str) -> String {
-    orrery_testing::read(
-        &orrery_testing::tests()
-            .join("cases/kafka-tables")
-            .join(name),
-    )
+    orrery_testing::read(&orrery_testing::tests().join("cases/kafka-tables").join(name))
 }
 
 fn healthy(names: &[&str]) -> String {
-    names
-        .iter()
-        .map(|name| fixture(&format!("healthy/{name}.txt")))
-        .collect()
+    names.iter().map(|name| fixture(&format!("healthy/{name}.txt"))).collect()
 }
 
 fn read(text: &str) -> Tables {

@@ -23,26 +23,15 @@ fn every_layout_gives_the_same_offsets() {
         let text = layout.replace('@', &member);
         let tables = read(&text);
         let rows = tables.groups["g"].offsets.iter();
-        let rows: Vec<_> = rows
-            .map(|row| (row.committed, row.end, row.lag, row.member.as_deref()))
-            .collect();
+        let rows: Vec<_> =
+            rows.map(|row| (row.committed, row.end, row.lag, row.member.as_deref())).collect();
         assert_eq!(
             rows,
-            [
-                (Some(5), Some(12), Some(7), Some(&*member)),
-                (None, Some(9), None, None)
-            ],
+            [(Some(5), Some(12), Some(7), Some(&*member)), (None, Some(9), None, None)],
             "{text}"
         );
-        assert!(
-            is_table(&text) && tables.unread.is_empty() && tables.skipped.is_empty(),
-            "{text}"
-        );
-        assert_eq!(
-            Tables::of_files(&tables.files).unwrap().groups,
-            tables.groups,
-            "{text}"
-        );
+        assert!(is_table(&text) && tables.unread.is_empty() && tables.skipped.is_empty(), "{text}");
+        assert_eq!(Tables::of_files(&tables.files).unwrap().groups, tables.groups, "{text}");
     }
 }
 
@@ -70,24 +59,14 @@ BROKER  GROUP   STATE
     };
     let tables = read(&text(500));
     let found = explain(&tables, &Default::default(), "ledger", None);
-    assert_eq!(
-        (found.partition, found.coordinator.as_deref()),
-        (3, Some("2"))
-    );
+    assert_eq!((found.partition, found.coordinator.as_deref()), (3, Some("2")));
     assert_eq!(found.findings[0].code(), "empty-group-lag");
     assert_eq!(
-        (
-            tables.groups.len(),
-            tables.coordinator("search"),
-            tables.unread.len()
-        ),
+        (tables.groups.len(), tables.coordinator("search"), tables.unread.len()),
         (2, Some(1), 0)
     );
     let cut = read(&text(900));
-    assert_eq!(
-        (cut.unread[0].at.line, cut.groups["ledger"].is_partial),
-        (9, true)
-    );
+    assert_eq!((cut.unread[0].at.line, cut.groups["ledger"].is_partial), (9, true));
 }
 
 #[test]
@@ -107,42 +86,22 @@ fn kcat_shows_leaders_but_no_min_isr() {
 "#,
     );
     let report = analyze(&tables);
-    let codes: Vec<_> = report
-        .findings
-        .iter()
-        .map(|finding| finding.code())
-        .collect();
-    assert_eq!(
-        codes,
-        ["offsets-partition-offline", "offsets-under-replicated"]
-    );
+    let codes: Vec<_> = report.findings.iter().map(|finding| finding.code()).collect();
+    assert_eq!(codes, ["offsets-partition-offline", "offsets-under-replicated"]);
     assert!(!report.findings[1].message.text().contains("still succeed"));
-    let writable: Vec<_> = tables
-        .partitions()
-        .iter()
-        .map(|row| row.is_writable())
-        .collect();
-    assert_eq!(
-        (writable, tables.topics["orders"]),
-        (vec![Some(false), None, None], 1)
-    );
+    let writable: Vec<_> = tables.partitions().iter().map(|row| row.is_writable()).collect();
+    assert_eq!((writable, tables.topics["orders"]), (vec![Some(false), None, None], 1));
     assert_eq!(Tables::of_files(&tables.files).unwrap(), tables);
     assert!(!format!("{tables:?}").contains("secret-host"));
 }
 
 #[test]
 fn a_table_without_owners_claims_none() {
-    for end in [
-        "\ng t 0 0 500 500",
-        " CONSUMER-ID\ng t 0 0 500 500 consumer-1-0c1d",
-    ] {
+    for end in ["\ng t 0 0 500 500", " CONSUMER-ID\ng t 0 0 500 500 consumer-1-0c1d"] {
         let report = analyze(&read(&format!(
             "GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG{end}"
         )));
-        assert_eq!(
-            (report.groups[0].lag, report.findings.len()),
-            (Some(500), 0)
-        );
+        assert_eq!((report.groups[0].lag, report.findings.len()), (Some(500), 0));
         assert_eq!(report.lag.unwrap().members, []);
     }
 }

@@ -94,31 +94,17 @@ fn every_cell_of_kafkas_tables_is_explained_or_named() {
 
 #[test]
 fn every_field_of_a_volume_is_explained_or_named() {
-    for (name, columns) in [
-        ("cells/kaas.tar.gz", 20),
-        ("edited/pair-4/before.tar.gz", 19),
-    ] {
+    for (name, columns) in [("cells/kaas.tar.gz", 20), ("edited/pair-4/before.tar.gz", 19)] {
         let after = files(name);
         let mut before = after.clone();
         // The same files were also there a moment earlier.
-        let manifest = before
-            .iter_mut()
-            .find(|file| file.path.ends_with("kaas-orrery.json"))
-            .unwrap();
+        let manifest =
+            before.iter_mut().find(|file| file.path.ends_with("kaas-orrery.json")).unwrap();
         let mut json: Value = serde_json::from_str(manifest.text.as_ref().unwrap()).unwrap();
         let ended = &mut json["parts"][0]["endedAt"];
-        *ended = ended
-            .as_str()
-            .unwrap()
-            .replace(".000Z", ".000+00:01")
-            .into();
+        *ended = ended.as_str().unwrap().replace(".000Z", ".000+00:01").into();
         manifest.text = Some(json.to_string());
-        check(
-            &before,
-            &after,
-            &json_cells(&after, &mut Random::new(1)),
-            columns,
-        );
+        check(&before, &after, &json_cells(&after, &mut Random::new(1)), columns);
     }
 }
 
@@ -136,16 +122,10 @@ fn check(before: &[File], after: &[File], cells: &[Cell], columns_min: usize) {
         let name = path.rsplit('/').next().unwrap().trim_end_matches(".json");
         let has_subject =
             has_word(&said, name) || cell.subjects.iter().any(|word| has_word(&said, word));
-        let stated = STATED_AS
-            .iter()
-            .filter(|(column, _)| *column == cell.column)
-            .map(|(_, words)| *words);
-        let has_value = cell
-            .values
-            .iter()
-            .map(String::as_str)
-            .chain(stated)
-            .any(|word| has_word(&said, word));
+        let stated =
+            STATED_AS.iter().filter(|(column, _)| *column == cell.column).map(|(_, words)| *words);
+        let has_value =
+            cell.values.iter().map(String::as_str).chain(stated).any(|word| has_word(&said, word));
         // A table that the change makes unreadable stops the gate, and has no value to name.
         let is_refused = said.contains(&format!("After: {path}, line "));
         if !(has_subject && has_value || is_refused) {
@@ -176,36 +156,18 @@ fn said((before, old): &(Read, Extras), after: &[File]) -> String {
         Ok(read) => read,
         Err(error) => return error,
     };
-    let inputs = Inputs {
-        earlier: None,
-        pair: [before, &after],
-        extras: [old, &new],
-    };
+    let inputs = Inputs { earlier: None, pair: [before, &after], extras: [old, &new] };
     let (judgement, _, answer) = match guide::judge(&inputs, None, "worse", &[]) {
         Ok(result) => result,
         Err(error) => return error.text(),
     };
-    let problems = judgement
-        .problems()
-        .unwrap()
-        .into_iter()
-        .filter(|one| one.status != Standing::Known);
+    let problems =
+        judgement.problems().unwrap().into_iter().filter(|one| one.status != Standing::Known);
     let said = String::from_iter(
-        problems
-            .map(|one| one.text)
-            .chain(judgement.gate.reasons)
-            .map(|text| text.text() + " "),
+        problems.map(|one| one.text).chain(judgement.gate.reasons).map(|text| text.text() + " "),
     );
-    assert_eq!(
-        said.is_empty(),
-        guide::text(&answer).contains("nothing got worse"),
-        "{said}"
-    );
-    let facts = answer
-        .harms
-        .iter()
-        .flat_map(|harm| &harm.facts)
-        .filter(|_| !said.is_empty());
+    assert_eq!(said.is_empty(), guide::text(&answer).contains("nothing got worse"), "{said}");
+    let facts = answer.harms.iter().flat_map(|harm| &harm.facts).filter(|_| !said.is_empty());
     let facts = String::from_iter(facts.map(|fact| fact.text() + " "));
     said + &facts
 }
@@ -220,10 +182,7 @@ fn files(name: &str) -> Vec<File> {
 }
 
 fn read(files: &[File]) -> Result<(Read, Extras), String> {
-    if files
-        .iter()
-        .any(|file| file.path.ends_with("assignment.json"))
-    {
+    if files.iter().any(|file| file.path.ends_with("assignment.json")) {
         let (volume, extras) = Volume::read_copy(files.to_vec(), Locale::English);
         return Ok((Read::Volume(Rc::new(volume)), extras));
     }
@@ -235,21 +194,14 @@ fn read(files: &[File]) -> Result<(Read, Extras), String> {
 fn altered(column: &str, value: &str, random: &mut Random) -> String {
     if RISING.contains(&column) {
         return match value.parse::<i64>() {
-            Ok(number) => (number / (2 + random.below(8) as i64))
-                .min(number - 1)
-                .to_string(),
+            Ok(number) => (number / (2 + random.below(8) as i64)).min(number - 1).to_string(),
             Err(_) => value.replacen("202", "201", 1),
         };
     }
     let at = value.rfind(|ch: char| ch.is_ascii_alphanumeric()).unwrap();
     let old = value.as_bytes()[at];
     let others = Vec::from_iter(
-        if old.is_ascii_digit() {
-            b'1'..=b'9'
-        } else {
-            b'a'..=b'z'
-        }
-        .filter(|ch| *ch != old),
+        if old.is_ascii_digit() { b'1'..=b'9' } else { b'a'..=b'z' }.filter(|ch| *ch != old),
     );
     let new = others[random.below(others.len() as u64) as usize];
     format!("{}{}{}", &value[..at], char::from(new), &value[at + 1..])
@@ -257,11 +209,7 @@ fn altered(column: &str, value: &str, random: &mut Random) -> String {
 
 fn table_cells(files: &[File], random: &mut Random) -> Vec<Cell> {
     let mut cells = Vec::new();
-    for (file, table) in files
-        .iter()
-        .enumerate()
-        .filter(|(_, file)| file.path.ends_with(".txt"))
-    {
+    for (file, table) in files.iter().enumerate().filter(|(_, file)| file.path.ends_with(".txt")) {
         let text = table.text.as_deref().unwrap();
         let mut header = Vec::new();
         for line in text.lines() {
@@ -308,14 +256,11 @@ fn table_cells(files: &[File], random: &mut Random) -> Vec<Cell> {
                         .map(|(_, name)| (*name).to_owned()),
                 ),
             }
-            for (column, value) in named
-                .into_iter()
-                .filter(|(_, value)| value.contains(char::is_alphanumeric))
+            for (column, value) in
+                named.into_iter().filter(|(_, value)| value.contains(char::is_alphanumeric))
             {
-                let (new, start) = (
-                    altered(&column, value, random),
-                    value.as_ptr().addr() - text.as_ptr().addr(),
-                );
+                let (new, start) =
+                    (altered(&column, value, random), value.as_ptr().addr() - text.as_ptr().addr());
                 cells.push(Cell {
                     file,
                     column,
@@ -327,10 +272,7 @@ fn table_cells(files: &[File], random: &mut Random) -> Vec<Cell> {
                     ),
 
                     subjects: Vec::from_iter(
-                        subjects
-                            .iter()
-                            .cloned()
-                            .chain((value == subjects[0]).then(|| new.clone())),
+                        subjects.iter().cloned().chain((value == subjects[0]).then(|| new.clone())),
                     ),
                     values: [value.to_owned(), new],
                 });
@@ -342,10 +284,8 @@ fn table_cells(files: &[File], random: &mut Random) -> Vec<Cell> {
 
 fn json_cells(files: &[File], random: &mut Random) -> Vec<Cell> {
     let mut cells = Vec::new();
-    for (file, text) in files
-        .iter()
-        .enumerate()
-        .filter_map(|(index, file)| Some((index, file.text.as_ref()?)))
+    for (file, text) in
+        files.iter().enumerate().filter_map(|(index, file)| Some((index, file.text.as_ref()?)))
     {
         let mut json: Value = serde_json::from_str(text).unwrap();
         for keys in leaves(&json) {
@@ -354,36 +294,24 @@ fn json_cells(files: &[File], random: &mut Random) -> Vec<Cell> {
                 continue;
             }
             let column = column_of(&keys);
-            let pointer = String::from_iter(
-                keys.iter()
-                    .map(|key| format!("/{}", key.replace('/', "~1"))),
-            );
+            let pointer =
+                String::from_iter(keys.iter().map(|key| format!("/{}", key.replace('/', "~1"))));
             let old = json.pointer(&pointer).unwrap().clone();
             let new = match &old {
                 Value::String(text) => altered(&column, text, random).into(),
                 Value::Bool(flag) => Value::Bool(!flag),
-                number => altered(&column, &number.to_string(), random)
-                    .parse::<i64>()
-                    .unwrap()
-                    .into(),
+                number => {
+                    altered(&column, &number.to_string(), random).parse::<i64>().unwrap().into()
+                }
             };
             let values = [&old, &new].map(|value| value.to_string().replace('"', ""));
             let row = json.pointer(pointer.rsplit_once('/').unwrap().0).unwrap();
-            let names = ["id", "topic"]
-                .into_iter()
-                .filter_map(|key| row.get(key)?.as_str());
+            let names = ["id", "topic"].into_iter().filter_map(|key| row.get(key)?.as_str());
             let mut subjects = Vec::from_iter(names.map(str::to_owned));
             subjects.extend(keys.iter().filter(|key| key.contains('-')).cloned());
             subjects.extend((keys[0] == "rollout").then(|| "StatefulSet".to_owned()));
             *json.pointer_mut(&pointer).unwrap() = new;
-            cells.push(Cell {
-                file,
-                column,
-
-                subjects,
-                values,
-                text: json.to_string(),
-            });
+            cells.push(Cell { file, column, subjects, values, text: json.to_string() });
             *json.pointer_mut(&pointer).unwrap() = old;
         }
     }
@@ -393,22 +321,15 @@ fn json_cells(files: &[File], random: &mut Random) -> Vec<Cell> {
 /// The keys that lead to each value.
 fn leaves(json: &Value) -> Vec<Vec<String>> {
     let children: Vec<(String, &Value)> = match json {
-        Value::Object(fields) => fields
-            .iter()
-            .map(|(key, value)| (key.clone(), value))
-            .collect(),
-        Value::Array(items) => items
-            .iter()
-            .enumerate()
-            .map(|(index, item)| (index.to_string(), item))
-            .collect(),
+        Value::Object(fields) => fields.iter().map(|(key, value)| (key.clone(), value)).collect(),
+        Value::Array(items) => {
+            items.iter().enumerate().map(|(index, item)| (index.to_string(), item)).collect()
+        }
         Value::Null => Vec::new(),
         _ => return vec![Vec::new()],
     };
     let below = |(key, child): (String, &Value)| {
-        leaves(child)
-            .into_iter()
-            .map(move |rest| [vec![key.clone()], rest].concat())
+        leaves(child).into_iter().map(move |rest| [vec![key.clone()], rest].concat())
     };
     children.into_iter().flat_map(below).collect()
 }

@@ -206,8 +206,7 @@ impl Cluster {
             }
             Habit::Poisoned if self.is_kafka => {
                 self.groups[index].topics[0].backlog = vec![hour];
-                self.held
-                    .insert((group.id, group.topics[0].name.clone(), 0), 0);
+                self.held.insert((group.id, group.topics[0].name.clone(), 0), 0);
             }
             _ => {}
         }
@@ -236,10 +235,7 @@ impl Cluster {
         };
         let count = [1, 1, 2, 3][index % 4];
         let topics = Vec::from_iter((0..count).map(topic));
-        for Topic {
-            name, created_at, ..
-        } in &topics
-        {
+        for Topic { name, created_at, .. } in &topics {
             self.apply(
                 json!({"cluster": "createTopic", "topic": name, "partitions": created_at.len()}),
             );
@@ -249,11 +245,7 @@ impl Cluster {
             id: id.to_owned(),
             topics,
             habit,
-            rate: if habit == Habit::Idle {
-                0
-            } else {
-                random.one_of(&[2, 10, 40, 400])
-            },
+            rate: if habit == Habit::Idle { 0 } else { random.one_of(&[2, 10, 40, 400]) },
             ended_at: None,
             running: Vec::new(),
             next_checkpoint: (habit == Habit::Checkpoints)
@@ -284,10 +276,7 @@ impl Cluster {
 
     fn start_consumer(&mut self, index: usize, topics: Vec<String>) {
         self.consumers_started += 1;
-        let (id, group) = (
-            format!("app{}", self.consumers_started),
-            &mut self.groups[index],
-        );
+        let (id, group) = (format!("app{}", self.consumers_started), &mut self.groups[index]);
         let mut processed = match group.habit {
             Habit::CatchesUp => group.rate + group.rate.div_ceil(8),
             Habit::Behind => group.rate / 2,
@@ -341,11 +330,7 @@ impl Cluster {
 
     pub fn wait(&mut self, ms: u64) {
         let end = self.now() + ms;
-        while let Some(next) = self
-            .scheduled
-            .first_entry()
-            .filter(|next| *next.key() <= end)
-        {
+        while let Some(next) = self.scheduled.first_entry().filter(|next| *next.key() <= end) {
             let (at, step) = next.remove_entry();
             self.run_until(at);
             self.apply(step);
@@ -388,24 +373,14 @@ impl Cluster {
 
     /// The groups whose coordinator does not answer.
     pub fn unserved_groups(&self) -> BTreeSet<String> {
-        let groups = self
-            .groups
-            .iter()
-            .filter(|group| self.serving_broker(group).is_none());
+        let groups = self.groups.iter().filter(|group| self.serving_broker(group).is_none());
         groups.map(|group| group.id.clone()).collect()
     }
 
     /// The brokers that are not in sync for all topics.
     pub fn unsynced_brokers(&self) -> BTreeSet<&String> {
-        let lagging = self
-            .lagging
-            .iter()
-            .filter(|(_, time)| time.contains(&self.now()));
-        lagging
-            .map(|(id, _)| id)
-            .chain(&self.down)
-            .chain(&self.frozen)
-            .collect()
+        let lagging = self.lagging.iter().filter(|(_, time)| time.contains(&self.now()));
+        lagging.map(|(id, _)| id).chain(&self.down).chain(&self.frozen).collect()
     }
 
     fn advance_to(&mut self, at: u64) {
@@ -415,9 +390,9 @@ impl Cluster {
                 EventKind::FileWritten { path } => {
                     self.written_at.insert(path.to_string(), event.at)
                 }
-                EventKind::Recomputed { .. } => self
-                    .written_at
-                    .insert("assignment.json".to_owned(), event.at),
+                EventKind::Recomputed { .. } => {
+                    self.written_at.insert("assignment.json".to_owned(), event.at)
+                }
                 _ => None,
             };
         }
@@ -442,10 +417,8 @@ impl Cluster {
 
     /// The log end offset of a partition of a group's topic.
     pub fn end_offset(&self, group: &Group, topic: &str, partition: i32) -> i64 {
-        let (topic, at) = (
-            group.topics.iter().find(|own| own.name == topic).unwrap(),
-            partition as usize,
-        );
+        let (topic, at) =
+            (group.topics.iter().find(|own| own.name == topic).unwrap(), partition as usize);
         let age = (group.ended_at.unwrap_or(self.now())).saturating_sub(topic.created_at[at]);
         (group.rate * age / 1_000) as i64 + topic.backlog.get(at).unwrap_or(&0)
     }
@@ -471,10 +444,7 @@ impl Cluster {
             }
         }
         all.retain(|(_, topic, at), _| {
-            !self
-                .neglected
-                .iter()
-                .any(|own| (&own.0, own.1) == (topic, *at))
+            !self.neglected.iter().any(|own| (&own.0, own.1) == (topic, *at))
         });
         all
     }

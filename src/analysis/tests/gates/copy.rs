@@ -39,9 +39,7 @@ pub fn save(cluster: &Cluster, has_remarks: bool) -> Copy {
         header.set_entry_type(kind);
         header.set_size(text.len() as u64);
         header.set_mtime(modified_seconds(cluster, path));
-        archive
-            .append_data(&mut header, path, text.as_bytes())
-            .unwrap();
+        archive.append_data(&mut header, path, text.as_bytes()).unwrap();
     };
     append("__consumer_offsets", "", tar::EntryType::Directory);
     // A cut then loses offsets files, and not only the assignment.
@@ -57,18 +55,9 @@ pub fn volume(cluster: &Cluster) -> Volume {
         modified_ms: Some(modified_seconds(cluster, &path) as i64 * 1_000),
         ..File::new(&path, text)
     };
-    let folder = File {
-        path: "__consumer_offsets".to_owned(),
-        kind: FileKind::Dir,
-        ..File::default()
-    };
-    Volume::read(
-        files(cluster)
-            .into_iter()
-            .map(file)
-            .chain([folder])
-            .collect(),
-    )
+    let folder =
+        File { path: "__consumer_offsets".to_owned(), kind: FileKind::Dir, ..File::default() };
+    Volume::read(files(cluster).into_iter().map(file).chain([folder]).collect())
 }
 
 fn files(cluster: &Cluster) -> Vec<(String, String)> {
@@ -82,10 +71,7 @@ fn files(cluster: &Cluster) -> Vec<(String, String)> {
         files.push((path.to_string(), text));
     }
     for (broker, block) in &cluster.next_blocks {
-        files.push((
-            format!("producer_ids/{broker}.json"),
-            format!(r#"{{"nextBlock":{block}}}"#),
-        ));
+        files.push((format!("producer_ids/{broker}.json"), format!(r#"{{"nextBlock":{block}}}"#)));
     }
     files
 }
@@ -103,9 +89,7 @@ fn with_partitions(assignment: &str, cluster: &Cluster) -> String {
             format!(r#"{{"topic":"{topic}","partition":{partition},"broker":"{leader}","epoch":1,"role":"leader"}}"#)
         }));
     }
-    let (head, tail) = assignment
-        .split_once(r#""partitions":[]"#)
-        .expect(assignment);
+    let (head, tail) = assignment.split_once(r#""partitions":[]"#).expect(assignment);
     format!(r#"{head}"partitions":[{}]{tail}"#, rows.join(","))
 }
 
@@ -123,10 +107,7 @@ pub fn damage(copy: &mut Copy, random: &mut Random) -> (Damage, String) {
 
 fn damage_archive(bytes: &mut Vec<u8>, random: &mut Random) -> (Damage, String) {
     if random.below(4) == 0 {
-        bytes.splice(
-            ..0,
-            *b"Defaulted container \"broker\" out of: broker, init\n",
-        );
+        bytes.splice(..0, *b"Defaulted container \"broker\" out of: broker, init\n");
         return (Damage::Harmless, "a notice".to_owned());
     }
     // The last two blocks mark the end.
@@ -159,14 +140,7 @@ fn damage_text(bytes: &mut Vec<u8>, random: &mut Random) -> (Damage, String) {
         _ => {
             let (text, names, is_whole) = damaged(&text, random);
             *bytes = text.into();
-            (
-                if is_whole {
-                    Damage::Harmless
-                } else {
-                    Damage::Evident
-                },
-                names.join(", "),
-            )
+            (if is_whole { Damage::Harmless } else { Damage::Evident }, names.join(", "))
         }
     }
 }

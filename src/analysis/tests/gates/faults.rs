@@ -87,19 +87,15 @@ pub fn inject(fault: Fault, cluster: &mut Cluster, random: &mut Random) -> Targe
         Habit::Finished | Habit::Abandoned | Habit::Checkpoints => !needs_members,
         _ => true,
     };
-    let index = random.one_of(&Vec::from_iter(
-        (0..cluster.groups.len()).filter(is_eligible),
-    ));
+    let index = random.one_of(&Vec::from_iter((0..cluster.groups.len()).filter(is_eligible)));
     let broker = match random.below(2) {
         0 => cluster.coordinator(index),
         _ => cluster.brokers[random.below(cluster.brokers.len() as u64) as usize].clone(),
     };
     let group = cluster.groups[index].clone();
     let place = (index, random.below(group.topics.len() as u64) as usize);
-    let (topic, partitions) = (
-        &group.topics[place.1].name,
-        group.topics[place.1].created_at.len() as u64,
-    );
+    let (topic, partitions) =
+        (&group.topics[place.1].name, group.topics[place.1].created_at.len() as u64);
     let mut committed = cluster.committed();
     committed.retain(|(id, own, _), _| *id == group.id && own == topic);
     let at_broker = |command: &str| json!({"cluster": command, "broker": broker});
@@ -170,9 +166,7 @@ pub fn inject(fault: Fault, cluster: &mut Cluster, random: &mut Random) -> Targe
         }
         Fault::LateDeath | Fault::LateRestart => {
             let mut at = cluster.now() + 1 + random.below(30_000);
-            cluster
-                .scheduled
-                .insert(at, at_broker(random.one_of(&["kill", "shutdown"])));
+            cluster.scheduled.insert(at, at_broker(random.one_of(&["kill", "shutdown"])));
             if fault == Fault::LateRestart {
                 at += 5_000 + random.below(55_000);
                 cluster.scheduled.insert(at, at_broker("restart"));
@@ -180,19 +174,16 @@ pub fn inject(fault: Fault, cluster: &mut Cluster, random: &mut Random) -> Targe
                     let time = at..at + random.below(90_000);
                     at = time.end;
                     cluster.lagging = Some((broker.clone(), time));
-                    cluster
-                        .scheduled
-                        .insert(at + 85_000, json!({"cluster": "electPreferred"}));
+                    cluster.scheduled.insert(at + 85_000, json!({"cluster": "electPreferred"}));
                 }
             }
             complete_at = Some(at);
         }
         Fault::LateStall => {
             for (at, consumer) in (cluster.now() + 1 + random.below(30_000)..).zip(&group.running) {
-                cluster.scheduled.insert(
-                    at,
-                    json!({"client": "pause", "id": consumer.id, "what": "poll"}),
-                );
+                cluster
+                    .scheduled
+                    .insert(at, json!({"client": "pause", "id": consumer.id, "what": "poll"}));
                 complete_at = Some(at);
             }
         }
@@ -244,21 +235,14 @@ pub fn inject(fault: Fault, cluster: &mut Cluster, random: &mut Random) -> Targe
         && [Fault::Erased, Fault::Rewound, Fault::RecreatedTopic].contains(&fault)
         && random.below(3) > 0
     {
-        let (at, broker) = (
-            cluster.now() + 1 + random.below(12_000),
-            cluster.coordinator(index),
-        );
+        let (at, broker) = (cluster.now() + 1 + random.below(12_000), cluster.coordinator(index));
         cluster.scheduled.extend([
             (at, json!({"cluster": "kill", "broker": broker})),
             (at + 15_000, json!({"cluster": "restart", "broker": broker})),
             (at + 40_000, json!({"cluster": "electPreferred"})),
         ]);
     }
-    Target {
-        group: index,
-        broker,
-        at: complete_at.unwrap_or(cluster.now()),
-    }
+    Target { group: index, broker, at: complete_at.unwrap_or(cluster.now()) }
 }
 
 /// The indexes of a group and of one of its topics.
@@ -286,32 +270,17 @@ fn erase(cluster: &mut Cluster, place @ (index, topic): Place, random: &mut Rand
     let group = cluster.groups[index].clone();
     let topic = &group.topics[topic];
     match random.below(3) {
-        0 => request(
-            cluster,
-            index,
-            "DeleteGroups",
-            json!({"groupsNames": [group.id]}),
-        ),
+        0 => request(cluster, index, "DeleteGroups", json!({"groupsNames": [group.id]})),
         // The loss that `plan` warns of: a commit reaches a coordinator that has not loaded the group.
         1 if !cluster.is_kafka => {
             restart(cluster, &cluster.coordinator(index), random);
-            commit(
-                cluster,
-                place,
-                1,
-                cluster.end_offset(&group, &topic.name, 0) as u64,
-            );
+            commit(cluster, place, 1, cluster.end_offset(&group, &topic.name, 0) as u64);
         }
         _ => {
             let partitions =
                 [json!({"partitionIndex": random.below(topic.created_at.len() as u64)})];
             let topics = [json!({"name": topic.name, "partitions": partitions})];
-            request(
-                cluster,
-                index,
-                "OffsetDelete",
-                json!({"groupId": group.id, "topics": topics}),
-            );
+            request(cluster, index, "OffsetDelete", json!({"groupId": group.id, "topics": topics}));
         }
     }
 }
@@ -333,12 +302,7 @@ fn commit(cluster: &mut Cluster, (index, topic): Place, partitions: u64, offset:
         (0..partitions).map(|at| json!({"partitionIndex": at, "committedOffset": offset}));
     let topics =
         [json!({"name": group.topics[topic].name, "partitions": Vec::from_iter(partitions)})];
-    request(
-        cluster,
-        index,
-        "OffsetCommit",
-        json!({"groupId": group.id, "topics": topics}),
-    );
+    request(cluster, index, "OffsetCommit", json!({"groupId": group.id, "topics": topics}));
 }
 
 fn request(cluster: &mut Cluster, index: usize, api: &str, body: Value) {

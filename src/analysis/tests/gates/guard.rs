@@ -51,11 +51,8 @@ impl Run {
     /// Runs up to the step. After a refusal, it starts again with the printed entries.
     pub fn start(cluster: &mut Cluster, random: &mut Random, mut ignored: Vec<String>) -> Self {
         // It would wait for a dead broker until the time is up.
-        let timeout_ms = if ignored.is_empty() && !cluster.down.is_empty() {
-            20_000
-        } else {
-            TIMEOUT_MS
-        };
+        let timeout_ms =
+            if ignored.is_empty() && !cluster.down.is_empty() { 20_000 } else { TIMEOUT_MS };
         let has_refused = !ignored.is_empty();
         // The faults happen under running consumers, which the guard would wait for.
         ignored.push("code=offsets-at-risk".to_owned());
@@ -75,11 +72,7 @@ impl Run {
         let first = run.copy(cluster, random, &mut Cluster::wait);
         let Action::Run(pause_ms) = run.follow(first, cluster, random, &mut Cluster::wait) else {
             let outcome = run.outcome();
-            let options = outcome
-                .answer
-                .steps
-                .last()
-                .and_then(|step| step.command.as_ref());
+            let options = outcome.answer.steps.last().and_then(|step| step.command.as_ref());
             let (1, false, Some(Command::Options(options))) =
                 (outcome.exit_code, run.has_refused, options)
             else {
@@ -124,10 +117,7 @@ impl Run {
         let start = cluster.now();
         self.guard.step_ended(true, start);
         let first = self.copy(cluster, random, wait);
-        assert!(matches!(
-            self.follow(first, cluster, random, wait),
-            Action::End
-        ));
+        assert!(matches!(self.follow(first, cluster, random, wait), Action::End));
         self.waited_ms[1] = cluster.now() - start;
     }
 
@@ -138,16 +128,9 @@ impl Run {
         random: &mut Random,
         wait: &mut dyn FnMut(&mut Cluster, u64),
     ) -> Action {
-        while let Action::Copy {
-            after_ms,
-            waiting_for,
-            ..
-        } = action
-        {
+        while let Action::Copy { after_ms, waiting_for, .. } = action {
             if cluster.is_shown {
-                cluster
-                    .steps
-                    .push(format!("{}: {}", cluster.now(), waiting_for.text()));
+                cluster.steps.push(format!("{}: {}", cluster.now(), waiting_for.text()));
             }
             wait(cluster, after_ms);
             action = self.copy(cluster, random, wait);
@@ -178,10 +161,7 @@ impl Run {
             // Without any group, a file has no table.
             files.retain(|(name, text)| name == "list.txt" || text.lines().nth(1).is_some());
             let tables = Tables::read(files.iter().map(|(name, text)| (&**name, &**text))).unwrap();
-            (
-                Contents::Tables(tables.clone().into()),
-                Read::Tables(tables.into()),
-            )
+            (Contents::Tables(tables.clone().into()), Read::Tables(tables.into()))
         } else {
             // kaas replaces a file by renaming, so no copy has half of one.
             omitted.clear();
@@ -193,11 +173,7 @@ impl Run {
             time: guide::time(cluster.now()),
             under_replicated: cluster.is_kafka.then(|| {
                 under_replicated(
-                    cluster
-                        .unsynced_brokers()
-                        .iter()
-                        .map(|id| id[1..].parse().unwrap())
-                        .collect(),
+                    cluster.unsynced_brokers().iter().map(|id| id[1..].parse().unwrap()).collect(),
                 )
             }),
             are_streams_listed: cluster.is_kafka,
@@ -221,11 +197,7 @@ impl Run {
     /// its last commit, and measure its interval, each only to within the time between two of them.
     pub fn can_show_stall(&self, at: u64, commit_ms: u64) -> bool {
         let copies = &self.copies[self.prepared..];
-        let gap_ms = copies
-            .windows(2)
-            .map(|pair| pair[1].at - pair[0].at)
-            .max()
-            .unwrap_or(0);
+        let gap_ms = copies.windows(2).map(|pair| pair[1].at - pair[0].at).max().unwrap_or(0);
         copies.last().unwrap().at > at + commit_ms + 2 * gap_ms
     }
 
@@ -235,10 +207,7 @@ impl Run {
 
     /// The copies that the guard names: the earlier one, and those before and after the step.
     pub fn decisive(&self) -> [&Taken; 3] {
-        self.outcome()
-            .copies
-            .unwrap()
-            .map(|index| &self.copies[index])
+        self.outcome().copies.unwrap().map(|index| &self.copies[index])
     }
 }
 
@@ -269,10 +238,7 @@ fn a_guard_says_what_it_could_not_see() {
         let check = |run: Run, exit_code, said: &str| {
             let outcome = run.outcome();
             let text = guide::text(&outcome.answer);
-            assert!(
-                outcome.exit_code == exit_code && text.contains(said),
-                "{text}"
-            );
+            assert!(outcome.exit_code == exit_code && text.contains(said), "{text}");
         };
         let mut idle = Run::start(cluster, random, Vec::new());
         idle.finish(cluster, random, &mut Cluster::wait);
@@ -286,10 +252,7 @@ fn a_guard_says_what_it_could_not_see() {
 
         let mut blind = Run::start(cluster, random, Vec::new());
         blind.guard.step_ended(true, cluster.now());
-        assert!(matches!(
-            blind.guard.copy_failed(cluster.now() + TIMEOUT_MS),
-            Action::End
-        ));
+        assert!(matches!(blind.guard.copy_failed(cluster.now() + TIMEOUT_MS), Action::End));
         check(blind, 2, "while waiting for a complete snapshot");
     }
 }

@@ -41,10 +41,7 @@ pub fn time(ms: u64) -> Option<WallTime> {
 
 /// What an answer prints without `--all`, apart from its steps.
 pub fn text(answer: &Answer) -> String {
-    let sentences = [&answer.conclusion]
-        .into_iter()
-        .chain(&answer.reason)
-        .chain(&answer.limits);
+    let sentences = [&answer.conclusion].into_iter().chain(&answer.reason).chain(&answer.limits);
     sentences.map(|sentence| sentence.text() + "\n").collect()
 }
 
@@ -81,11 +78,7 @@ fn compare(
         exit_code: gate.exit_code,
         text: match gate.exit_code {
             0 => text(&answer),
-            _ => gate
-                .reasons
-                .iter()
-                .map(|reason| reason.text() + "\n")
-                .collect(),
+            _ => gate.reasons.iter().map(|reason| reason.text() + "\n").collect(),
         },
         offsets,
         alone: ["lost", "reset"].map(|condition| exit_code(condition, &[])),
@@ -127,11 +120,9 @@ pub fn judge(
     let compared = Compared::of(evidence, request)?;
     let answer = compared.answer();
     Ok(match compared {
-        Compared::Volumes(compared) => (
-            compared.judgement.unwrap(),
-            compared.offsets.unwrap_or_default(),
-            answer,
-        ),
+        Compared::Volumes(compared) => {
+            (compared.judgement.unwrap(), compared.offsets.unwrap_or_default(), answer)
+        }
         Compared::Tables(compared) => (compared.judgement.unwrap(), compared.offsets, answer),
     })
 }

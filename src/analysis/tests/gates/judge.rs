@@ -27,10 +27,7 @@ pub struct Before {
 
 impl Before {
     pub fn of(cluster: &Cluster) -> Self {
-        Self {
-            committed: cluster.committed(),
-            groups: cluster.groups.clone(),
-        }
+        Self { committed: cluster.committed(), groups: cluster.groups.clone() }
     }
 
     /// The earlier values of the offsets that are gone now, and of those that are lower.
@@ -40,9 +37,7 @@ impl Before {
 }
 
 pub fn lost_and_reset(before: &Offsets, now: &Offsets) -> [Offsets; 2] {
-    let set_back = before
-        .iter()
-        .filter(|(key, offset)| now.get(*key) < Some(*offset));
+    let set_back = before.iter().filter(|(key, offset)| now.get(*key) < Some(*offset));
     let set_back = set_back.map(|(key, offset)| (key.clone(), *offset));
     let (reset, lost) = set_back.partition(|(key, _)| now.contains_key(key));
     [lost, reset]
@@ -73,10 +68,8 @@ pub struct Harm {
 
 impl Harm {
     pub fn of(fault: Fault, target: &Target, before: &Before, cluster: &Cluster) -> Self {
-        let mut harm = Self {
-            is_harmful: fault.is_harmful() || has_read_erased(cluster),
-            ..Self::default()
-        };
+        let mut harm =
+            Self { is_harmful: fault.is_harmful() || has_read_erased(cluster), ..Self::default() };
         let broker = if cluster.is_kafka {
             format!("Broker {} ", &target.broker[1..])
         } else {
@@ -140,11 +133,7 @@ impl Harm {
         if is_stall_over {
             return self.expected(set_back, &[], &[&self.slower]);
         }
-        self.expected(
-            set_back,
-            &[&self.slower, &self.lagging],
-            &[&self.follower, &self.silent],
-        )
+        self.expected(set_back, &[&self.slower, &self.lagging], &[&self.follower, &self.silent])
     }
 
     fn expected(
@@ -171,28 +160,14 @@ impl Harm {
 
 /// Whether the stalled members have left after `max.poll.interval.ms`, and others consume all partitions.
 pub fn is_stall_over(target: &Target, cluster: &Cluster) -> bool {
-    let (group, clients) = (
-        &cluster.groups[target.group],
-        cluster.simulation().clients(),
-    );
-    let consumers = group
-        .running
-        .iter()
-        .map(|consumer| clients.get(&consumer.id).unwrap());
+    let (group, clients) = (&cluster.groups[target.group], cluster.simulation().clients());
+    let consumers = group.running.iter().map(|consumer| clients.get(&consumer.id).unwrap());
     let (stalled, others): (Vec<_>, Vec<_>) =
         consumers.partition(|consumer| consumer.paused().is_some());
-    let consumed = others
-        .iter()
-        .flat_map(|consumer| consumer.positions().partitions())
-        .count();
+    let consumed = others.iter().flat_map(|consumer| consumer.positions().partitions()).count();
     cluster.is_kafka
         && !stalled.is_empty()
-        && consumed
-            == group
-                .topics
-                .iter()
-                .flat_map(|topic| &topic.created_at)
-                .count()
+        && consumed == group.topics.iter().flat_map(|topic| &topic.created_at).count()
 }
 
 fn beyond_end(cluster: &Cluster) -> impl Iterator<Item = String> {
@@ -207,9 +182,7 @@ fn beyond_end(cluster: &Cluster) -> impl Iterator<Item = String> {
 /// Whether records arrive that a group consumed before and no longer does.
 fn has_stopped(fault: Fault, old: &Group, new: &Group, before: &Before, cluster: &Cluster) -> bool {
     let had_offset = |topic: &str, partition| {
-        before
-            .committed
-            .contains_key(&(new.id.clone(), topic.to_owned(), partition))
+        before.committed.contains_key(&(new.id.clone(), topic.to_owned(), partition))
     };
     let had_offsets = before.committed.keys().any(|(id, ..)| *id == new.id);
     if !old.running.is_empty() && new.running.is_empty() {
@@ -236,9 +209,7 @@ fn committing(before: &Before, cluster: &Cluster) -> Vec<usize> {
         let runs = !group.running.is_empty() || group.next_checkpoint.is_some();
         runs && group.rate > 0 && before.committed.keys().any(|(id, ..)| *id == group.id)
     };
-    (0..cluster.groups.len())
-        .filter(|index| commits(&cluster.groups[*index]))
-        .collect()
+    (0..cluster.groups.len()).filter(|index| commits(&cluster.groups[*index])).collect()
 }
 
 /// Whether a frozen kaas broker has groups that were committing.
@@ -255,18 +226,13 @@ fn is_silent(cluster: &Cluster, broker: &str, since: u64) -> bool {
 }
 
 fn has_written(cluster: &Cluster, group: &Group, since: u64) -> bool {
-    cluster
-        .written_at
-        .get(&format!("__consumer_offsets/{}.json", group.id))
-        > Some(&since)
+    cluster.written_at.get(&format!("__consumer_offsets/{}.json", group.id)) > Some(&since)
 }
 
 /// kaas' controller lists itself as alive even while it drains.
 fn is_controller(cluster: &Cluster, broker: &str) -> bool {
     let brokers = cluster.simulation().snapshot().brokers;
-    brokers
-        .iter()
-        .any(|own| own.controller && *own.id == *broker)
+    brokers.iter().any(|own| own.controller && *own.id == *broker)
 }
 
 /// Whether a consumer has started from an offset that a kaas broker had erased.

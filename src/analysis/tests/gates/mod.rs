@@ -63,12 +63,8 @@ fn play(seed: u64, is_shown: bool, rules: &Rules, score: &mut Score) {
     let random = &mut Random::new(seed);
     // The stride gives even a few seeds both harmful and harmless steps.
     let fault = Fault::VARIANTS[(seed / 2 * 5) as usize % Fault::VARIANTS.len()];
-    let cluster = &mut Cluster::new(
-        random,
-        seed.is_multiple_of(2),
-        fault.habit(),
-        fault == Fault::Expired,
-    );
+    let cluster =
+        &mut Cluster::new(random, seed.is_multiple_of(2), fault.habit(), fault == Fault::Expired);
     cluster.is_shown = is_shown;
     if fault == Fault::StoppedConsumers {
         cluster.end_consumers(0, random.one_of(&["stop", "stop", "crash"]));
@@ -87,11 +83,7 @@ fn play(seed: u64, is_shown: bool, rules: &Rules, score: &mut Score) {
         if second.is_none() && end >= second_at {
             cluster.wait(second_at - cluster.now());
             let harm = Harm::of(fault, &target, &before, cluster);
-            second = Some((
-                copy::save(cluster, has_remarks),
-                before.lost_and_reset(cluster),
-                harm,
-            ));
+            second = Some((copy::save(cluster, has_remarks), before.lost_and_reset(cluster), harm));
         }
         cluster.wait(end - cluster.now());
     };
@@ -135,18 +127,13 @@ fn play(seed: u64, is_shown: bool, rules: &Rules, score: &mut Score) {
         let is_true = fault.is_harmful() || had_outage || !set_back.iter().all(Offsets::is_empty);
         results.push((
             "a copy during the step",
-            is_true
-                .then_some("proves a loss")
-                .ok_or("stops a harmless step"),
+            is_true.then_some("proves a loss").ok_or("stops a harmless step"),
         ));
     }
     // An older file would bring a lost offset back.
     if set_back.iter().all(Offsets::is_empty) {
         let series = worsen::series(&old.read, &new.read, cluster, random);
-        results.push((
-            "series",
-            rules.of_series(&run, &series, random.below(2) == 0),
-        ));
+        results.push(("series", rules.of_series(&run, &series, random.below(2) == 0)));
     }
 
     // Only an earlier copy shows that consumers had stopped before the first.
@@ -174,19 +161,12 @@ fn play(seed: u64, is_shown: bool, rules: &Rules, score: &mut Score) {
     };
     results.push(("pair", of_clean.and(of_pair)));
     let of_damaged = rules.of_offsets(&truth, &damaged, damage);
-    results.push((
-        "damage",
-        of_damaged.and(rules.of_damaged(damage, &clean, &damaged)),
-    ));
+    results.push(("damage", of_damaged.and(rules.of_damaged(damage, &clean, &damaged))));
     for (check, mut result) in results {
         if result == Ok(NO_HARM_STOPS) && harm.has_idled_broker {
             result = Ok("no harm stops: the only writer of a kaas broker has finished");
         }
-        score
-            .seeds
-            .entry((check, result))
-            .or_default()
-            .push((seed, fault));
+        score.seeds.entry((check, result)).or_default().push((seed, fault));
     }
 }
 
@@ -213,16 +193,12 @@ impl Score {
             group.commit_ms <= 5_000 && ![Habit::Behind, Habit::Poisoned].contains(&group.habit)
         });
         let mut add = |name: String, ms| self.waits_ms.entry(name).or_default().push(ms);
-        for groups in ["any groups"]
-            .into_iter()
-            .chain(is_brisk.then_some("5 s commits, no backlog"))
+        for groups in
+            ["any groups"].into_iter().chain(is_brisk.then_some("5 s commits, no backlog"))
         {
             add(format!("{system}, {groups}, before"), run.waited_ms[0]);
             if let Ok(verdict @ (NO_HARM_PASSES | "shown harm stops")) = verdict {
-                add(
-                    format!("{system}, {groups}, until {verdict}"),
-                    run.waited_ms[1],
-                );
+                add(format!("{system}, {groups}, until {verdict}"), run.waited_ms[1]);
             }
         }
     }

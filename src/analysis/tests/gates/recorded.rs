@@ -104,35 +104,20 @@ fn each_trial_on_a_real_cluster_gets_its_verdict_for_its_reason() {
         serde_json::from_str(&read(&tests().join("cases/guard/trials/trials.json"))).unwrap();
     let results = trials.iter().map(|trial| {
         let (outcome, _) = replay(&format!("trials/{}", trial.archive), &trial.options);
-        (
-            &trial.archive,
-            outcome.exit_code,
-            outcome.answer.harms.first().map(|harm| harm.kinds[0]),
-        )
+        (&trial.archive, outcome.exit_code, outcome.answer.harms.first().map(|harm| harm.kinds[0]))
     });
     let expected = trials.iter().map(|trial| {
-        (
-            &trial.archive,
-            trial.replayed_exit_code.unwrap_or(trial.exit_code),
-            trial.harm.as_deref(),
-        )
+        (&trial.archive, trial.replayed_exit_code.unwrap_or(trial.exit_code), trial.harm.as_deref())
     });
-    let wrong = Vec::from_iter(
-        results
-            .zip(expected)
-            .filter(|(result, expected)| result != expected),
-    );
+    let wrong =
+        Vec::from_iter(results.zip(expected).filter(|(result, expected)| result != expected));
     assert!(!trials.is_empty() && wrong.is_empty(), "{wrong:#?}");
 }
 
 #[test]
 fn after_a_failed_first_write_only_the_controller_is_restarted() {
     let run = |archive: &str, step| {
-        let options = Options {
-            step: Some(step),
-            expects_restart: true,
-            ..Options::default()
-        };
+        let options = Options { step: Some(step), expects_restart: true, ..Options::default() };
         replay(&format!("trials/failed-write-{archive}.tar.gz"), &options)
     };
     for step in [
@@ -235,20 +220,11 @@ fn in_a_cluster_in_use_a_harmful_step_stops_and_a_harmless_one_has_a_way_on() {
 
 #[test]
 fn a_restart_that_is_expected_and_not_seen_is_no_pass() {
-    let options = Options {
-        expects_restart: true,
-        ..Options::default()
-    };
+    let options = Options { expects_restart: true, ..Options::default() };
     let (outcome, _) = replay("runs/kafka-controller-restart-102.tar.gz", &options);
     let text = guide::text(&outcome.answer);
-    assert!(
-        outcome.exit_code == 2 && text.contains("waiting for the expected restart"),
-        "{text}"
-    );
-    assert_eq!(
-        replay("runs/kaas-restart-1.tar.gz", &options).0.exit_code,
-        0
-    );
+    assert!(outcome.exit_code == 2 && text.contains("waiting for the expected restart"), "{text}");
+    assert_eq!(replay("runs/kaas-restart-1.tar.gz", &options).0.exit_code, 0);
 }
 
 #[test]
@@ -264,25 +240,11 @@ fn a_failure_names_the_brokers_that_were_down_together_and_the_groups_that_are_n
             ..Options::default()
         },
     );
-    let limits = String::from_iter(
-        outcome
-            .answer
-            .limits
-            .iter()
-            .map(|limit| limit.text() + "\n"),
-    );
+    let limits = String::from_iter(outcome.answer.limits.iter().map(|limit| limit.text() + "\n"));
     assert_eq!(outcome.exit_code, 1);
+    assert!(outcome.answer.harms.iter().any(|harm| harm.kinds == ["down-together"]));
     assert!(
-        outcome
-            .answer
-            .harms
-            .iter()
-            .any(|harm| harm.kinds == ["down-together"])
-    );
-    assert!(
-        limits
-            .lines()
-            .any(|line| line.starts_with("Not cleared") && line.contains("\"search\"")),
+        limits.lines().any(|line| line.starts_with("Not cleared") && line.contains("\"search\"")),
         "{limits}"
     );
     assert!(!restore(&outcome).contains_key("search"));
@@ -295,23 +257,16 @@ fn real_runs_get_their_verdict_and_the_restore_that_worked() {
     assert!(!runs.is_empty());
     for run in runs {
         let (outcome, step_ran) = replay(&run.archive, &run.options);
-        let (label, restored) = (
-            format!("{}: {}", run.archive, guide::text(&outcome.answer)),
-            restore(&outcome),
-        );
+        let (label, restored) =
+            (format!("{}: {}", run.archive, guide::text(&outcome.answer)), restore(&outcome));
         assert_eq!(
             (outcome.exit_code, step_ran),
-            (
-                run.replayed_exit_code.unwrap_or(run.exit_code),
-                run.step_ran
-            ),
+            (run.replayed_exit_code.unwrap_or(run.exit_code), run.step_ran),
             "{label}"
         );
         if run.archive.contains("restart") {
             assert_eq!(
-                changes(outcome)
-                    .difference(&["idle-group-moved"].into())
-                    .next(),
+                changes(outcome).difference(&["idle-group-moved"].into()).next(),
                 None,
                 "{label}"
             );
@@ -323,10 +278,7 @@ fn real_runs_get_their_verdict_and_the_restore_that_worked() {
 
 #[test]
 fn a_stuck_upgrade_is_refused_at_once_with_its_rollback() {
-    let bytes = &copies("runs/kaas-rolled-back.tar.gz")
-        .pop_first()
-        .unwrap()
-        .1;
+    let bytes = &copies("runs/kaas-rolled-back.tar.gz").pop_first().unwrap().1;
     let mut guard = Guard::new(Ignore::default(), 600_000);
     let [_, second] = [0, 1_000].map(|now_ms| {
         let (contents, extras) = read_copy(bytes);
@@ -334,11 +286,7 @@ fn a_stuck_upgrade_is_refused_at_once_with_its_rollback() {
     });
     assert!(matches!(second, Action::End));
     let outcome = guard.outcome(&[], None).unwrap();
-    let commands = outcome
-        .answer
-        .steps
-        .iter()
-        .filter_map(|step| step.command.as_ref());
+    let commands = outcome.answer.steps.iter().filter_map(|step| step.command.as_ref());
     let commands = Vec::from_iter(commands.map(|command| command.text(&outcome.answer.target)));
     assert_eq!(outcome.exit_code, 1);
     assert_eq!(
@@ -378,32 +326,19 @@ fn every_recorded_run_decides_as_recorded() {
         let steps: Vec<DrawnStep> =
             serde_json::from_str(&list(&format!("steps/{layout}.json"))).unwrap();
         all.extend(steps.into_iter().map(|step| {
-            (
-                format!("steps/{}", step.archive),
-                Options {
-                    expects_restart: true,
-                    ..step.options
-                },
-            )
+            (format!("steps/{}", step.archive), Options { expects_restart: true, ..step.options })
         }));
     }
     let steps: Vec<StepInUse> = serde_json::from_str(&list("steps/in-use.json")).unwrap();
     let lines = steps.into_iter().flat_map(|step| step.lines);
     all.extend(lines.map(|line| (format!("steps/{}", line.archive), line.options)));
-    let others = [
-        "crashes-between-whole-snapshots",
-        "erased-but-passed",
-        "hidden-groups",
-    ];
+    let others = ["crashes-between-whole-snapshots", "erased-but-passed", "hidden-groups"];
     all.extend(others.map(|name| (format!("{name}.tar.gz"), Options::default())));
 
     let mut lines = Vec::new();
     for (archive, options) in all {
         let (outcome, step_ran) = replay(&archive, &options);
-        lines.extend([
-            archive,
-            format!("  exit {}, step ran: {step_ran}", outcome.exit_code),
-        ]);
+        lines.extend([archive, format!("  exit {}, step ran: {step_ran}", outcome.exit_code)]);
         lines.extend(facts(outcome).into_iter().map(|fact| format!("  {fact}")));
     }
     golden("snapshots/guard-oracle.txt", &(lines.join("\n") + "\n"));
@@ -412,10 +347,7 @@ fn every_recorded_run_decides_as_recorded() {
 /// The harms, the problems with their subjects, and the commands, without any sentence.
 fn facts(outcome: GuardResult) -> Vec<String> {
     let answer = &outcome.answer;
-    let harms = answer
-        .harms
-        .iter()
-        .map(|harm| format!("harm {}", harm.kinds.join(" ")));
+    let harms = answer.harms.iter().map(|harm| format!("harm {}", harm.kinds.join(" ")));
     let problems = outcome.compared.into_iter().flat_map(problems);
     let problems =
         problems.map(|one| format!("{:?} {} {}", one.status, one.code, one.ignore.join(" ")));
@@ -447,10 +379,7 @@ fn restore(outcome: &GuardResult) -> BTreeMap<String, String> {
         Some(Compared::Tables(compared)) => compared.restore.files(Locale::English),
         None => Vec::new(),
     };
-    files
-        .into_iter()
-        .filter_map(|file| Some((file.group_id?.to_string(), file.text)))
-        .collect()
+    files.into_iter().filter_map(|file| Some((file.group_id?.to_string(), file.text))).collect()
 }
 
 /// Also returns whether the guard started the step. Where the recording ends, its time is up.
@@ -458,21 +387,11 @@ fn replay(archive: &str, options: &Options) -> (GuardResult, bool) {
     let timeout_ms = options.timeout_ms.unwrap_or(600_000);
     let accepted = options.step.is_none().then_some("code=offsets-at-risk");
     let ignore = Ignore::parse(options.ignore.iter().map(String::as_str).chain(accepted)).unwrap();
-    let step = Vec::from_iter(
-        options
-            .step
-            .unwrap_or_default()
-            .split(' ')
-            .map(str::to_owned),
-    );
+    let step = Vec::from_iter(options.step.unwrap_or_default().split(' ').map(str::to_owned));
     let copies = copies(archive);
     let expected = options.expects_restart.then_some(NonZeroUsize::MIN);
-    let (mut guard, mut step_ran) = (
-        Guard::new(ignore, timeout_ms)
-            .expecting(expected)
-            .before(&step),
-        false,
-    );
+    let (mut guard, mut step_ran) =
+        (Guard::new(ignore, timeout_ms).expecting(expected).before(&step), false);
     let mut failures = options.failed_snapshots_ms.iter().peekable();
     for (index, (name, bytes)) in copies.iter().enumerate() {
         let (contents, extras) = read_copy(bytes);
@@ -520,10 +439,8 @@ fn read_copy(bytes: &[u8]) -> (Contents, Extras) {
         let (tables, extras) = Tables::read_copy(&opened.into_tables("copy").unwrap()).unwrap();
         return (Contents::Tables(tables.into()), extras);
     }
-    let (volume, extras) = Volume::read_copy(
-        opened.into_files("copy", Locale::English).unwrap(),
-        Locale::English,
-    );
+    let (volume, extras) =
+        Volume::read_copy(opened.into_files("copy", Locale::English).unwrap(), Locale::English);
     (Contents::Volume(volume.into()), extras)
 }
 
@@ -531,18 +448,12 @@ fn read_copy(bytes: &[u8]) -> (Contents, Extras) {
 fn awaited_groups(step: &str, installed_chart: &str) -> String {
     let step = Vec::from_iter(step.split(' ').map(str::to_owned));
     let mut guard = Guard::new(Ignore::default(), 8_000).before(&step);
-    guard.compare_charts(
-        "name: kaas\nversion: 0.1.0\nappVersion: 0.3.7",
-        installed_chart,
-    );
+    guard.compare_charts("name: kaas\nversion: 0.1.0\nappVersion: 0.3.7", installed_chart);
     let copies = copies("runs/kaas-pod-deleted-1.tar.gz");
     for (_, bytes) in copies.iter().filter(|(name, _)| name.contains("before")) {
         let (contents, extras) = read_copy(bytes);
         let ms = extras.time.unwrap().unix_ms() as u64;
-        assert!(!matches!(
-            guard.add(contents, extras, ms).unwrap(),
-            Action::Run(_)
-        ));
+        assert!(!matches!(guard.add(contents, extras, ms).unwrap(), Action::Run(_)));
     }
     let outcome = guard.outcome(&[], None).unwrap();
     assert_eq!(outcome.exit_code, 1);
@@ -551,10 +462,8 @@ fn awaited_groups(step: &str, installed_chart: &str) -> String {
 
 #[test]
 fn a_step_waits_for_the_running_groups_that_it_can_move() {
-    let (installed, all) = (
-        "kaas-0.1.0 0.3.7",
-        "billing carts coupons search skew-a skew-c skew-e",
-    );
+    let (installed, all) =
+        ("kaas-0.1.0 0.3.7", "billing carts coupons search skew-a skew-c skew-e");
     let scale = "helm upgrade prod chart --reuse-values --set broker.replicaCount=2";
     for (step, chart, running) in [
         ("kubectl delete pod/prod-kaas-0", "", "carts coupons"),
@@ -571,18 +480,10 @@ fn a_step_waits_for_the_running_groups_that_it_can_move() {
 
 #[test]
 fn no_recorded_restart_that_erased_offsets_runs_without_an_option() {
-    let options = Options {
-        timeout_ms: Some(20_000),
-        step: Some("./restart.sh"),
-        ..Options::default()
-    };
-    for name in [
-        "pod-deleted-1",
-        "pod-deleted-2",
-        "pod-deleted-3",
-        "pod-deleted-4",
-        "helm-running",
-    ] {
+    let options =
+        Options { timeout_ms: Some(20_000), step: Some("./restart.sh"), ..Options::default() };
+    for name in ["pod-deleted-1", "pod-deleted-2", "pod-deleted-3", "pod-deleted-4", "helm-running"]
+    {
         let (outcome, step_ran) = replay(&format!("runs/kaas-{name}.tar.gz"), &options);
         assert_eq!((outcome.exit_code, step_ran), (1, false), "{name}");
     }
@@ -590,10 +491,7 @@ fn no_recorded_restart_that_erased_offsets_runs_without_an_option() {
 
 #[test]
 fn a_restart_passes_without_an_option_once_the_files_are_75_seconds_old() {
-    let options = Options {
-        step: Some("./restart.sh"),
-        ..Options::default()
-    };
+    let options = Options { step: Some("./restart.sh"), ..Options::default() };
     let (outcome, step_ran) = replay("runs/kaas-restart-1.tar.gz", &options);
     assert_eq!((outcome.exit_code, step_ran), (0, true));
 }
@@ -601,10 +499,8 @@ fn a_restart_passes_without_an_option_once_the_files_are_75_seconds_old() {
 /// On real kaas, the consumers ran for 100 s more, and were then stopped.
 #[test]
 fn a_restart_waits_for_running_consumers_and_goes_on_once_they_have_stopped() {
-    let (archive, mut guard) = (
-        "waits-for-consumers.tar.gz",
-        Guard::new(Ignore::default(), 600_000),
-    );
+    let (archive, mut guard) =
+        ("waits-for-consumers.tar.gz", Guard::new(Ignore::default(), 600_000));
     let mut first_ms = None;
     let waited_ms = copies(archive).values().find_map(|bytes| {
         let (contents, extras) = read_copy(bytes);
@@ -612,31 +508,19 @@ fn a_restart_waits_for_running_consumers_and_goes_on_once_they_have_stopped() {
         let waited_ms = ms - *first_ms.get_or_insert(ms);
         matches!(guard.add(contents, extras, ms).unwrap(), Action::Run(_)).then_some(waited_ms)
     });
-    assert!(
-        (174_000..=177_000).contains(&waited_ms.unwrap()),
-        "{waited_ms:?}"
-    );
+    assert!((174_000..=177_000).contains(&waited_ms.unwrap()), "{waited_ms:?}");
 
-    let options = Options {
-        step: Some("./restart.sh"),
-        expects_restart: true,
-        ..Options::default()
-    };
+    let options =
+        Options { step: Some("./restart.sh"), expects_restart: true, ..Options::default() };
     let (outcome, step_ran) = replay(archive, &options);
     assert_eq!((outcome.exit_code, step_ran), (0, true));
 }
 
 #[test]
 fn a_broker_that_keeps_crashing_fails_although_each_crash_makes_a_tool_fail() {
-    let (outcome, _) = replay(
-        "crashes-between-whole-snapshots.tar.gz",
-        &Options::default(),
-    );
+    let (outcome, _) = replay("crashes-between-whole-snapshots.tar.gz", &Options::default());
     let text = guide::text(&outcome.answer);
-    assert!(
-        outcome.exit_code == 1 && text.contains("broker 1 keeps going down"),
-        "{text}"
-    );
+    assert!(outcome.exit_code == 1 && text.contains("broker 1 keeps going down"), "{text}");
 }
 
 #[test]

@@ -52,10 +52,7 @@ pub struct Rules {
 
 impl Rules {
     pub fn new() -> Self {
-        Self {
-            tally: Tally::new(Rule::VARIANTS),
-            causes: Tally::new(&CAUSES),
-        }
+        Self { tally: Tally::new(Rule::VARIANTS), causes: Tally::new(&CAUSES) }
     }
 
     /// Checks the lists of `diff`, and its conditions `lost` and `reset` one at a time.
@@ -72,19 +69,11 @@ impl Rules {
         let lists = [
             (
                 &outcome.offsets.lost,
-                [
-                    Rule::LostOffsetIsTrue,
-                    Rule::LostFailsAlone,
-                    Rule::NoLostOffsetIsOmitted,
-                ],
+                [Rule::LostOffsetIsTrue, Rule::LostFailsAlone, Rule::NoLostOffsetIsOmitted],
             ),
             (
                 &outcome.offsets.reset,
-                [
-                    Rule::ResetOffsetIsTrue,
-                    Rule::ResetFailsAlone,
-                    Rule::NoResetOffsetIsOmitted,
-                ],
+                [Rule::ResetOffsetIsTrue, Rule::ResetFailsAlone, Rule::NoResetOffsetIsOmitted],
             ),
         ];
         let applies = |rule, applies| self.tally.count_if(rule, applies);
@@ -113,9 +102,7 @@ impl Rules {
     }
 
     pub fn of_clean(&self, expected: &Expected, outcome: &Outcome) -> Verdict {
-        if self
-            .tally
-            .count_if(Rule::PrintedEntriesAcceptAStop, outcome.exit_code != 0)
+        if self.tally.count_if(Rule::PrintedEntriesAcceptAStop, outcome.exit_code != 0)
             && outcome.accepted != Some(0)
         {
             return Err("the printed entries do not accept a stop");
@@ -135,10 +122,7 @@ impl Rules {
         if tally.count_if(Rule::ShownHarmStops, matches!(expected, Expected::Stop(_))) {
             tally.count_if(Rule::ShownHarmIsNamed, exit_code != 0);
         }
-        tally.count_if(
-            Rule::AmbiguousHarmIsNamed,
-            matches!(expected, Expected::Name(_)),
-        );
+        tally.count_if(Rule::AmbiguousHarmIsNamed, matches!(expected, Expected::Name(_)));
         tally.count_if(Rule::SoundClusterPasses, *expected == Expected::Pass);
         match (expected, exit_code) {
             (Expected::Stop(_), 0) => Err("false pass"),
@@ -157,8 +141,7 @@ impl Rules {
 
     pub fn of_start(&self, run: &Run, is_broker_down: bool) -> Verdict {
         match (
-            self.tally
-                .count_if(Rule::GuardStartsOnlyWithAllBrokers, is_broker_down),
+            self.tally.count_if(Rule::GuardStartsOnlyWithAllBrokers, is_broker_down),
             run.has_refused,
         ) {
             (true, true) => Ok("it refuses, and starts with the printed entries"),
@@ -191,20 +174,15 @@ impl Rules {
             run.waited_ms[1] >= TIMEOUT_MS && outcome.exit_code == 2,
         );
         // Only the guard uses the entry that accepts moves before the step.
-        let [of_guard, of_diff] = [&outcome.answer, &answer].map(|one| {
-            one.conclusion
-                .text()
-                .replace(", apart from what is ignored", "")
-        });
+        let [of_guard, of_diff] = [&outcome.answer, &answer]
+            .map(|one| one.conclusion.text().replace(", apart from what is ignored", ""));
         if applies(Rule::GuardAgreesWithDiff, !is_timeout && !needs_history)
             && (outcome.exit_code, of_guard) != (judgement.gate.exit_code, of_diff)
         {
             return Err("diff gives another verdict");
         }
-        if applies(
-            Rule::GuardAwaitsTheRestart,
-            restart_ms > 0 && outcome.exit_code == 0,
-        ) && run.waited_ms[1] < restart_ms
+        if applies(Rule::GuardAwaitsTheRestart, restart_ms > 0 && outcome.exit_code == 0)
+            && run.waited_ms[1] < restart_ms
         {
             return Err("it passes before the broker is back");
         }
@@ -212,10 +190,7 @@ impl Rules {
             Rule::OmittedGroupIsNoLoss,
             run.copies.iter().any(|copy| !copy.omitted.is_empty()),
         ) && !matches!(expected, Expected::Stop(_))
-            && offsets
-                .lost
-                .iter()
-                .any(|lost| after.omitted.contains(&*lost.group_id))
+            && offsets.lost.iter().any(|lost| after.omitted.contains(&*lost.group_id))
         {
             return Err("a failover is taken for a loss");
         }
@@ -245,18 +220,14 @@ impl Rules {
                 pair: [&before.read, copy],
                 extras: [&before.extras, &after.extras],
             };
-            guide::judge(&inputs, None, "worse", &run.ignored)
-                .unwrap()
-                .0
-                .gate
-                .status
+            guide::judge(&inputs, None, "worse", &run.ignored).unwrap().0.gate.status
         }));
         if !statuses.iter().rev().is_sorted() {
             Err("a worse outcome gets a better verdict")
-        } else if self.tally.count_if(
-            Rule::WorseOutcomeGetsNoBetterVerdict,
-            statuses.first() != statuses.last(),
-        ) {
+        } else if self
+            .tally
+            .count_if(Rule::WorseOutcomeGetsNoBetterVerdict, statuses.first() != statuses.last())
+        {
             Ok("the verdict gets worse")
         } else {
             Ok("the verdict stays")
@@ -265,10 +236,7 @@ impl Rules {
 
     pub fn of_damaged(&self, damage: Damage, clean: &Outcome, damaged: &Outcome) -> Verdict {
         let tally = &self.tally;
-        if !tally.count_if(
-            Rule::WholeCopyGivesTheCleanResult,
-            damage == Damage::Harmless,
-        ) {
+        if !tally.count_if(Rule::WholeCopyGivesTheCleanResult, damage == Damage::Harmless) {
             tally.count_if(Rule::DamageGivesNoOtherPass, clean.exit_code != 0);
         }
         match damage {

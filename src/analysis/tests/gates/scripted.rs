@@ -94,13 +94,7 @@ fn check_step(
             moment.group(index).time_ms = Some(now as i64 * 1_000);
         }
         script(&mut moment);
-        match guard
-            .add(
-                Contents::Tables(moment.tables.into()),
-                moment.extras,
-                now * 1_000,
-            )
-            .unwrap()
+        match guard.add(Contents::Tables(moment.tables.into()), moment.extras, now * 1_000).unwrap()
         {
             Action::Copy { after_ms, .. } => now += after_ms.div_ceil(1_000),
             Action::Run(after_ms) => (started_at, now) = (Some(now), now + after_ms / 1_000),
@@ -111,17 +105,12 @@ fn check_step(
     let text = guide::text(&outcome.answer);
     // No script keeps a partition offline, so an exemption for that would hide a later outage.
     assert!(!format!("{:?}", outcome.answer.steps).contains("partition-offline"));
-    assert!(
-        outcome.exit_code == exit_code && text.contains(said),
-        "{text}"
-    );
+    assert!(outcome.exit_code == exit_code && text.contains(said), "{text}");
     let Some(Compared::Tables(compared)) = outcome.compared else {
         return String::new();
     };
     let files = compared.restore.files(Locale::English).into_iter();
-    files
-        .filter_map(|file| file.group_id.and(Some(file.text)))
-        .collect()
+    files.filter_map(|file| file.group_id.and(Some(file.text))).collect()
 }
 
 #[test]
@@ -163,13 +152,10 @@ fn the_records_of_an_aborted_transaction_are_named() {
 
 #[test]
 fn a_stuck_group_with_members_keeps_the_step_from_running() {
-    for (timeout, exit_code, said) in [
-        (30, 2, "was not run"),
-        (600, 1, "\"app-0\" committed nothing in t0-0 for 85 s"),
-    ] {
-        check(timeout, exit_code, said, |at| {
-            at.set(0, Some(0), Some(at.now * 100))
-        });
+    for (timeout, exit_code, said) in
+        [(30, 2, "was not run"), (600, 1, "\"app-0\" committed nothing in t0-0 for 85 s")]
+    {
+        check(timeout, exit_code, said, |at| at.set(0, Some(0), Some(at.now * 100)));
     }
 }
 
@@ -189,22 +175,15 @@ fn the_step_waits_for_a_replica_until_the_timeout() {
 #[test]
 fn moved_leadership_is_no_change_to_review() {
     for kept in [0, 10] {
-        check(
-            600,
-            0,
-            "Passed: nothing got worse, and all replicas are in sync\n",
-            |at| {
-                for row in &mut at.tables.offsets_topic.as_mut().unwrap().partitions[kept..] {
-                    if at.after.is_some() && row.leader == Some(2) {
-                        row.leader = Some(1);
-                    }
+        check(600, 0, "Passed: nothing got worse, and all replicas are in sync\n", |at| {
+            for row in &mut at.tables.offsets_topic.as_mut().unwrap().partitions[kept..] {
+                if at.after.is_some() && row.leader == Some(2) {
+                    row.leader = Some(1);
                 }
-            },
-        );
+            }
+        });
     }
-    check(600, 0, "Passed: nothing got worse\n", |at| {
-        at.extras.under_replicated = None
-    });
+    check(600, 0, "Passed: nothing got worse\n", |at| at.extras.under_replicated = None);
 }
 
 #[test]
@@ -332,10 +311,7 @@ fn a_single_address_explains_a_gap_only_if_the_groups_were_cut_off_too() {
         check(600, exit_code, "kafka-topics gave no answer", |moment| {
             let is_affected = moment.after == Some(20);
             with_topics_call(moment, is_affected && is_cut_off, 31, true);
-            let groups = Call {
-                tool: Tool::Groups,
-                ..moment.extras.calls[0]
-            };
+            let groups = Call { tool: Tool::Groups, ..moment.extras.calls[0] };
             with_topics_call(moment, is_affected, 31, true);
             moment.extras.calls.push(groups);
             moment.extras.source = Some(Source::Kafka {
@@ -379,41 +355,30 @@ fn one_failed_call_is_normal_and_a_series_is_not() {
 
 #[test]
 fn a_metadata_log_that_stood_still_between_two_copies_is_no_pass() {
-    for (idle, exit_code, said) in [
-        (15, 2, "metadata log stood still"),
-        (4, 0, "nothing got worse"),
-    ] {
+    for (idle, exit_code, said) in
+        [(15, 2, "metadata log stood still"), (4, 0, "nothing got worse")]
+    {
         check(600, exit_code, said, |moment| {
-            let lost = if moment.after.is_some_and(|seconds| seconds >= 20) {
-                idle
-            } else {
-                0
-            };
+            let lost = if moment.after.is_some_and(|seconds| seconds >= 20) { idle } else { 0 };
             let (end, ms) = (2 * (moment.now - lost), moment.now * 1_000);
             let rows = [(1, "Leader"), (2, "Follower"), (3, "Follower")]
                 .map(|(id, role)| format!("10{id} {end} 0 {ms} {ms} {role}\n"));
             let text = "NodeId LogEndOffset Lag LastFetchTimestamp LastCaughtUpTimestamp Status\n"
                 .to_owned()
                 + &rows.concat();
-            moment.extras.quorum = Tables::read_copy(&[File::new("quorum.txt", text)])
-                .unwrap()
-                .1
-                .quorum;
+            moment.extras.quorum =
+                Tables::read_copy(&[File::new("quorum.txt", text)]).unwrap().1.quorum;
         });
     }
 }
 
 #[test]
 fn a_broker_that_leaves_the_in_sync_replicas_twice_fails_the_step() {
-    for (again, exit_code, said) in [
-        (false, 0, "nothing got worse"),
-        (true, 1, "broker 2 keeps going down"),
-    ] {
+    for (again, exit_code, said) in
+        [(false, 0, "nothing got worse"), (true, 1, "broker 2 keeps going down")]
+    {
         check(600, exit_code, said, |at| {
-            if at
-                .after
-                .is_some_and(|time| time < 10 || again && (25..45).contains(&time))
-            {
+            if at.after.is_some_and(|time| time < 10 || again && (25..45).contains(&time)) {
                 for row in &mut at.tables.offsets_topic.as_mut().unwrap().partitions {
                     row.isr.retain(|id| *id != 2);
                     row.leader = row.isr.first().copied();
@@ -440,16 +405,11 @@ fn a_lower_retention_fails_only_as_a_default_of_the_brokers() {
     ] {
         check(600, exit_code, said, |at| {
             let is_after = at.after.is_some();
-            at.set_retention(TOPICS.map(|name| {
-                (
-                    name,
-                    if is_after && changed.contains(&name) {
-                        1
-                    } else {
-                        9_000
-                    },
-                )
-            }));
+            at.set_retention(
+                TOPICS.map(|name| {
+                    (name, if is_after && changed.contains(&name) { 1 } else { 9_000 })
+                }),
+            );
         });
     }
 }
@@ -470,11 +430,7 @@ fn a_member_that_works_off_a_backlog_in_turns_is_no_outage() {
 fn records_that_are_deleted_unread_are_a_loss_unless_they_were_gone_before() {
     for (former_start, exit_code, said) in [
         (Some(0), 1, "\"app-0\" had not read 400 records of t0-0"),
-        (
-            Some(200),
-            0,
-            "Already in the first snapshot: records-deleted",
-        ),
+        (Some(200), 0, "Already in the first snapshot: records-deleted"),
         (Some(500), 0, "nothing got worse"),
         (None, 0, "whether a backlog was deleted"),
     ] {
@@ -482,9 +438,7 @@ fn records_that_are_deleted_unread_are_a_loss_unless_they_were_gone_before() {
             at.set(0, Some(100), Some(900));
             at.group(0).offsets[0].member = None;
             let start = at.after.map_or(former_start, |_| Some(500));
-            at.extras
-                .log_starts
-                .extend(start.map(|start| (("t0".into(), 0), start)));
+            at.extras.log_starts.extend(start.map(|start| (("t0".into(), 0), start)));
         });
     }
 }
@@ -552,15 +506,11 @@ fn a_backlog_that_is_deleted_under_a_running_consumer_fails() {
 fn an_expired_transaction_marker_is_no_record() {
     check(600, 0, "nothing got worse", |at| {
         at.set(0, Some(100), Some(101));
-        at.extras
-            .log_starts
-            .insert(("t0".into(), 0), at.after.map_or(0, |_| 101));
+        at.extras.log_starts.insert(("t0".into(), 0), at.after.map_or(0, |_| 101));
     });
 }
 
 #[test]
 fn a_group_that_stands_before_a_backlog_keeps_the_step_from_running_although_no_record_arrives() {
-    check(600, 1, "committed nothing in t0-0", |at| {
-        at.set(0, Some(0), Some(5_000))
-    });
+    check(600, 1, "committed nothing in t0-0", |at| at.set(0, Some(0), Some(5_000)));
 }

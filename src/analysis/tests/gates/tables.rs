@@ -19,23 +19,13 @@ const OFFSETS: [&str; 9] = [
     "HOST",
     "CLIENT-ID",
 ];
-const STATE: [&str; 5] = [
-    "GROUP",
-    "COORDINATOR (ID)",
-    "ASSIGNMENT-STRATEGY",
-    "STATE",
-    "#MEMBERS",
-];
+const STATE: [&str; 5] = ["GROUP", "COORDINATOR (ID)", "ASSIGNMENT-STRATEGY", "STATE", "#MEMBERS"];
 const TOPIC: &str = "Topic: __consumer_offsets\tTopicId: bzYWBjYUTResbT1_8Fg_Wg\tPartitionCount: 50\tReplicationFactor: 3\tConfigs: compression.type=producer,min.insync.replicas=2,cleanup.policy=compact,segment.bytes=104857600\n";
 
 /// The files of the guide. The tool writes its remarks to stderr, which a user may not keep.
 pub fn save(cluster: &Cluster, has_remarks: bool) -> Vec<(String, String)> {
-    let mut files = of_groups(
-        cluster,
-        &cluster.committed(),
-        has_remarks,
-        &cluster.unserved_groups(),
-    );
+    let mut files =
+        of_groups(cluster, &cluster.committed(), has_remarks, &cluster.unserved_groups());
     files.push(("topic.txt".to_owned(), topic(cluster)));
     files
 }
@@ -50,22 +40,14 @@ pub fn of_groups(
     ids.retain(|id| !omitted.contains(*id));
     ids.sort_unstable();
     let seconds = cluster.now() / 1_000;
-    let mut offsets = format!(
-        "Thu Jan  1 00:{:02}:{:02} UTC 2026\n",
-        seconds / 60,
-        seconds % 60
-    );
+    let mut offsets = format!("Thu Jan  1 00:{:02}:{:02} UTC 2026\n", seconds / 60, seconds % 60);
     let (mut listed, mut states) = (Vec::new(), String::new());
     for id in ids {
         let Some(group) = cluster.model().resident_group(id) else {
             continue;
         };
         let state = group.state().as_str();
-        let remark = if has_remarks {
-            remark(id, state)
-        } else {
-            String::new()
-        };
+        let remark = if has_remarks { remark(id, state) } else { String::new() };
         let node = &cluster.model().coordinator(id).unwrap()[1..];
         let assignor = group.protocol_name().filter(|name| !name.is_empty());
         let cells = [
@@ -82,9 +64,7 @@ pub fn of_groups(
     }
     let list = list(&["GROUP", "STATE"], &listed);
     let files = [("groups", offsets), ("list", list), ("state", states)];
-    files
-        .map(|(name, text)| (format!("{name}.txt"), text))
-        .into()
+    files.map(|(name, text)| (format!("{name}.txt"), text)).into()
 }
 
 fn offset_rows(
@@ -108,17 +88,9 @@ fn offset_rows(
             own_all(&member, &topic, partitions.into_iter().collect());
         }
     }
-    for member in group
-        .consumer_group()
-        .into_iter()
-        .flat_map(|group| group.members)
-    {
+    for member in group.consumer_group().into_iter().flat_map(|group| group.members) {
         for (topic, partitions) in member.assignment {
-            own_all(
-                &member.member_id,
-                &topic.name,
-                partitions.into_iter().collect(),
-            );
+            own_all(&member.member_id, &topic.name, partitions.into_iter().collect());
         }
     }
     let row = |((topic, partition), (committed, member)): (
@@ -126,9 +98,7 @@ fn offset_rows(
         (Option<i64>, Option<String>),
     )| {
         let (end, members) = (cluster.end_offset(own, &topic, partition), group.members());
-        let client = members
-            .iter()
-            .find(|own| Some(&**own.id) == member.as_deref());
+        let client = members.iter().find(|own| Some(&**own.id) == member.as_deref());
         let cells = [
             Some(id.to_owned()),
             Some(topic),
@@ -146,9 +116,7 @@ fn offset_rows(
 }
 
 pub fn topic(cluster: &Cluster) -> String {
-    let System::Kafka(kafka) = cluster.simulation().system() else {
-        unreachable!()
-    };
+    let System::Kafka(kafka) = cluster.simulation().system() else { unreachable!() };
     let is_in_sync =
         |id: &str| kafka.live().any(|live| **live == *id) && !cluster.frozen.contains(id);
     let row = |(index, leader): (u32, &Option<_>)| {
@@ -184,17 +152,7 @@ fn remark(id: &str, state: &str) -> String {
 
 fn offsets_table(rows: &[Vec<String>]) -> String {
     let widest = |at: usize| rows.iter().map(|row| length(&row[at])).fold(15, usize::max);
-    let widths = [
-        widest(0),
-        widest(1),
-        10,
-        15,
-        15,
-        15,
-        widest(6),
-        widest(7),
-        0,
-    ];
+    let widths = [widest(0), widest(1), 10, 15, 15, 15, widest(6), widest(7), 0];
     let lines = String::from_iter(rows.iter().map(|row| line(row, &widths)));
     match rows {
         [] => String::new(),
@@ -203,22 +161,12 @@ fn offsets_table(rows: &[Vec<String>]) -> String {
 }
 
 fn state_table(cells: &[&str]) -> String {
-    let widths = [
-        length(cells[0]).max(15),
-        length(cells[1]).max(25),
-        20,
-        20,
-        0,
-    ];
+    let widths = [length(cells[0]).max(15), length(cells[1]).max(25), 20, 20, 0];
     format!("\n{}{}", line(&STATE, &widths), line(cells, &widths))
 }
 
 fn list(header: &[&str], rows: &[Vec<String>]) -> String {
-    let widths = [
-        rows.iter().map(|row| length(&row[0])).fold(15, usize::max) + 10,
-        20,
-        20,
-    ];
+    let widths = [rows.iter().map(|row| length(&row[0])).fold(15, usize::max) + 10, 20, 20];
     line(header, &widths) + &String::from_iter(rows.iter().map(|row| line(row, &widths)))
 }
 
@@ -238,9 +186,7 @@ fn length(cell: &str) -> usize {
 #[test]
 fn the_layout_is_that_of_the_recorded_tables() {
     let cells = |line: &str| {
-        let line = line
-            .replace("  (", "\0\0(")
-            .replace("nightly report", "nightly\0report");
+        let line = line.replace("  (", "\0\0(").replace("nightly report", "nightly\0report");
         let words = line.split(' ').filter(|word| !word.is_empty());
         Vec::from_iter(words.map(|word| word.replace('\0', " ")))
     };
@@ -252,10 +198,7 @@ fn the_layout_is_that_of_the_recorded_tables() {
         };
         String::from_iter(text[1..].split("\n\n").map(block))
     };
-    let (offsets, states) = (
-        fixture("healthy/describe.txt"),
-        fixture("healthy/state.txt"),
-    );
+    let (offsets, states) = (fixture("healthy/describe.txt"), fixture("healthy/state.txt"));
     assert_eq!(reprinted(&offsets, &offsets_table), offsets);
     let state =
         |rows: &[Vec<String>]| state_table(&Vec::from_iter(rows[0].iter().map(|cell| &**cell)));

@@ -14,16 +14,11 @@ pub fn series(before: &Read, after: &Read, cluster: &Cluster, random: &mut Rando
     match (before, after) {
         (Read::Tables(before), Read::Tables(after)) => {
             let any = &cluster.groups[random.below(cluster.groups.len() as u64) as usize];
-            let behind = cluster
-                .groups
-                .iter()
-                .find(|group| group.habit == Habit::Behind);
+            let behind = cluster.groups.iter().find(|group| group.habit == Habit::Behind);
             let id = &behind.unwrap_or(any).id;
             let stages = [(1, 50), (1, 5), (usize::MAX, 5), (usize::MAX, 0)];
             let stages = random.one_of(&[stages, [(1, 5), (1, 0), (2, 0), (usize::MAX, 0)]]);
-            stages
-                .map(|stage| Read::Tables(slowed(before, after, id, stage).into()))
-                .into()
+            stages.map(|stage| Read::Tables(slowed(before, after, id, stage).into())).into()
         }
         (Read::Volume(before), Read::Volume(after)) => {
             let counts = [1, after.groups.len() / 2 + 1, usize::MAX];
@@ -40,10 +35,7 @@ fn slowed(before: &Tables, after: &Tables, id: &str, (count, percent): (usize, u
     let mut after = after.clone();
     if let (Some(old), Some(new)) = (before.groups.get(id), after.groups.get_mut(id)) {
         for row in new.offsets.iter_mut().take(count) {
-            let old = old
-                .offsets
-                .iter()
-                .find(|old| old.partition == row.partition);
+            let old = old.offsets.iter().find(|old| old.partition == row.partition);
             if let (Some(from), Some(to), Some(end)) =
                 (old.and_then(|old| old.committed), row.committed, row.end)
                 && (from..=end).contains(&to)
@@ -65,12 +57,7 @@ fn unwritten(before: &Volume, after: &Volume, cluster: &Cluster, count: usize) -
                 && ![Habit::Idle, Habit::Finished, Habit::Abandoned].contains(&group.habit)
         })
     };
-    for file in after
-        .groups
-        .iter_mut()
-        .filter(|file| is_busy(&file.group_id))
-        .take(count)
-    {
+    for file in after.groups.iter_mut().filter(|file| is_busy(&file.group_id)).take(count) {
         if let Some(old) = before.file_of(&file.group_id) {
             file.clone_from(old);
         }

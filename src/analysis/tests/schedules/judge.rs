@@ -24,26 +24,14 @@ pub fn agreement(
 ) -> [bool; 3] {
     let values = |partitions: &[Counts], of: fn(&Counts) -> u64| match &*batch.flavor {
         // Its member ids are wholly random, so the shares change in every rebalance.
-        "kaas" => vec![
-            partitions
-                .iter()
-                .map(of)
-                .sum::<u64>()
-                .div_ceil(partitions.len() as u64),
-        ],
+        "kaas" => vec![partitions.iter().map(of).sum::<u64>().div_ceil(partitions.len() as u64)],
         _ => ranked(partitions, of),
     };
     let pairs = |of| std::iter::zip(values(&schedule.partitions, of), values(other, of));
     let kinds: [fn(&Counts) -> u64; 2] = [|one| one.repeated, |one| one.skipped];
     let settings = &schedule.settings;
-    let poll_records = (settings.poll_ms * batch.records_per_second)
-        .div_ceil(1000)
-        .max(1);
-    let heartbeat_ms = if settings.protocol == "consumer" {
-        5_000
-    } else {
-        3_000
-    };
+    let poll_records = (settings.poll_ms * batch.records_per_second).div_ceil(1000).max(1);
+    let heartbeat_ms = if settings.protocol == "consumer" { 5_000 } else { 3_000 };
     assert_eq!(other.len(), schedule.partitions.len());
     for real in &schedule.partitions {
         tally.count_if(Rule::RepeatedRecords, real.repeated > 0);
@@ -54,9 +42,7 @@ pub fn agreement(
         kinds.iter().all(|of| {
             pairs(*of).any(|(real, _)| real > 0) == pairs(*of).any(|(_, other)| other > 0)
         }),
-        kinds
-            .iter()
-            .all(|of| pairs(*of).all(|(real, other)| real.abs_diff(other) <= poll_records)),
+        kinds.iter().all(|of| pairs(*of).all(|(real, other)| real.abs_diff(other) <= poll_records)),
         pairs(|one| one.unconsumed_ms)
             .all(|(real, other)| real.abs_diff(other) <= heartbeat_ms.max(real / 5)),
     ]

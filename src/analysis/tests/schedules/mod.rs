@@ -30,17 +30,8 @@ fn score(set: &str, other: impl Fn(&Batch, &Schedule) -> Vec<Counts>) -> [usize;
                 *total += usize::from(holds);
             }
             if !all {
-                println!(
-                    "{} {:?} {:?}",
-                    schedule.name,
-                    [whether, count, time],
-                    schedule.settings
-                );
-                println!(
-                    "  real  {}\n  other {}",
-                    summary(&schedule.partitions),
-                    summary(&counts)
-                );
+                println!("{} {:?} {:?}", schedule.name, [whether, count, time], schedule.settings);
+                println!("  real  {}\n  other {}", summary(&schedule.partitions), summary(&counts));
             }
         }
     }
@@ -52,19 +43,13 @@ fn assert_documented(title: &str, [count, agreeing @ ..]: [usize; 5]) {
     let cells = agreeing.map(|own| format!("{own} ({} %)", (200 * own + count) / (2 * count)));
     let row = format!("| {title} | {count} | {} |", cells.join(" | "));
     let page = read(&tests().join("../docs/EVIDENCE.md"));
-    assert!(
-        page.lines().any(|line| line == row),
-        "docs/EVIDENCE.md lacks {row}"
-    );
+    assert!(page.lines().any(|line| line == row), "docs/EVIDENCE.md lacks {row}");
 }
 
 fn model(batch: &Batch, schedule: &Schedule) -> Vec<Counts> {
     let playback = replay::play(batch, schedule, &replay::aligned(batch, schedule));
     if std::env::var("SCHEDULE").is_ok_and(|name| name == schedule.name) {
-        playback
-            .events()
-            .iter()
-            .for_each(|event| println!("{event}"));
+        playback.events().iter().for_each(|event| println!("{event}"));
     }
     replay::counts(&playback, &schedule.group_id)
 }
@@ -86,18 +71,12 @@ fn held_out_schedules() {
 
 #[test]
 fn held_out_schedules_without_alignment() {
-    assert_documented(
-        "The model, held-out set, not aligned",
-        score("held-out", unaligned),
-    );
+    assert_documented("The model, held-out set, not aligned", score("held-out", unaligned));
 }
 
 #[test]
 fn schedules_on_the_labs_kaas_flavour() {
-    assert_documented(
-        "The model, on the lab's kaas flavour",
-        score("kaas-lab", model),
-    );
+    assert_documented("The model, on the lab's kaas flavour", score("kaas-lab", model));
 }
 
 fn twice(first: &str, second: &str) -> [usize; 5] {
@@ -140,10 +119,8 @@ fn the_consumers_that_find_no_offset_are_those_that_fail_in_java() {
     for batch in batches("development") {
         for schedule in &batch.schedules {
             let name = |consumer: &str| format!("{}/{consumer}", schedule.name);
-            let failures = schedule
-                .failures
-                .iter()
-                .filter(|one| one.error == "NoOffsetForPartitionException");
+            let failures =
+                schedule.failures.iter().filter(|one| one.error == "NoOffsetForPartitionException");
             for failure in failures {
                 tally.count_if(RULE, real.insert(name(&failure.consumer)));
             }

@@ -100,6 +100,5 @@ pub struct Counts {
 pub fn batches(set: &str) -> Vec<Batch> {
     let all = files("cases/kafka-runs/schedules").into_iter();
     let own = all.filter(|file| stem(file).starts_with(set));
-    own.map(|file| serde_json::from_str(&read(&file)).unwrap())
-        .collect()
+    own.map(|file| serde_json::from_str(&read(&file)).unwrap()).collect()
 }

@@ -37,18 +37,13 @@ pub fn aligned(batch: &Batch, schedule: &Schedule) -> Vec<Action> {
             end - action.at + schedule.settings.poll_ms > schedule.settings.max_poll_interval_ms;
         let loses_partitions = action.action == "kill" || times_out;
         let mut commits = schedule.commits.get(&action.consumer).into_iter().flatten();
-        let Some(&real) = commits
-            .rfind(|at| **at <= action.at)
-            .filter(|_| loses_partitions)
-        else {
+        let Some(&real) = commits.rfind(|at| **at <= action.at).filter(|_| loses_partitions) else {
             continue;
         };
         let earlier = play(batch, schedule, &actions[..index]);
         let events = earlier.events().iter();
         let simulated = events.filter(|event| is_commit_of(event, &action.consumer));
-        let nearest = simulated
-            .map(|event| event.at)
-            .min_by_key(|at| at.abs_diff(real));
+        let nearest = simulated.map(|event| event.at).min_by_key(|at| at.abs_diff(real));
         let Some(nearest) = nearest.filter(|at| at.abs_diff(real) <= COMMIT_INTERVAL_MS / 2) else {
             continue;
         };
@@ -82,11 +77,7 @@ pub fn play(batch: &Batch, schedule: &Schedule, actions: &[Action]) -> Playback 
         }
         step
     }));
-    steps.extend(
-        actions
-            .iter()
-            .map(|action| client_step(batch, schedule, action)),
-    );
+    steps.extend(actions.iter().map(|action| client_step(batch, schedule, action)));
     steps.sort_by_key(|step| step["at"].as_u64());
     let mut file = json!({
         "scenario": 1, "name": "schedule", "title": schedule.name, "flavor": batch.flavor, "seed": 0,
@@ -109,20 +100,11 @@ fn broker_steps(batch: &Batch) -> Vec<Value> {
     let prefix = if batch.flavor == "kaas" { "kaas-" } else { "b" };
     let step = |at, name, broker| json!({"at": at, "cluster": name, "broker": format!("{prefix}{broker}")});
     for fault in &batch.faults {
-        let end = fault.done_at
-            + if fault.action == "kill" {
-                FENCING_MS_MAX
-            } else {
-                LOAD_MS_MAX
-            };
+        let end = fault.done_at + if fault.action == "kill" { FENCING_MS_MAX } else { LOAD_MS_MAX };
         let mut elections = batch.elections.iter();
         let Some(election) = elections.find(|election| (fault.at..=end).contains(&election.at))
         else {
-            let at = if fault.action == "restart" {
-                fault.done_at
-            } else {
-                fault.at
-            };
+            let at = if fault.action == "restart" { fault.done_at } else { fault.at };
             steps.push(step(at, &*fault.action, fault.broker));
             continue;
         };
@@ -192,12 +174,8 @@ fn start_step(batch: &Batch, schedule: &Schedule, action: &Action) -> Value {
             step["pollMs"] = settings.poll_ms.max(1000 / batch.records_per_second).into();
         }
         protocol => {
-            step["assignor"] = if protocol == "eager" {
-                "range"
-            } else {
-                "cooperative-sticky"
-            }
-            .into();
+            step["assignor"] =
+                if protocol == "eager" { "range" } else { "cooperative-sticky" }.into();
             step["sessionTimeoutMs"] = settings.session_timeout_ms.into();
         }
     }
@@ -212,10 +190,7 @@ pub fn counts(playback: &Playback, group: &str) -> Vec<Counts> {
         let intervals = history.intervals(row).into_iter();
         let unconsumed = intervals
             .skip_while(|one| {
-                matches!(
-                    one.consumption,
-                    Consumption::Starting | Consumption::Unconsumed
-                )
+                matches!(one.consumption, Consumption::Starting | Consumption::Unconsumed)
             })
             .filter(|one| one.consumption == Consumption::Unconsumed);
         Counts {

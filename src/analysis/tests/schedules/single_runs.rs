@@ -7,11 +7,8 @@ use serde_json::{Value, json};
 
 /// `start` gives the step that starts a consumer at a time.
 fn repeated(steps: impl Fn(&dyn Fn(u64, &str) -> Value) -> Value) -> [u64; 3] {
-    let protocols = [
-        ("assignor", "range"),
-        ("assignor", "cooperative-sticky"),
-        ("groupProtocol", "consumer"),
-    ];
+    let protocols =
+        [("assignor", "range"), ("assignor", "cooperative-sticky"), ("groupProtocol", "consumer")];
     protocols.map(|(setting, value)| {
         let start = |at, id: &str| {
             json!({

@@ -37,27 +37,15 @@ fn analyzes_a_large_malformed_volume() {
     let mut files = vec![file("assignment.json".to_owned(), &assignment.to_string())];
     let entry = r#"{"pid":1099511627787,"epoch":0,"state":"Ongoing","groups":["d0/g-0","x"]}"#;
     let slot: Vec<String> = (0..MANY).map(|at| format!("\"t-{at}\":{entry}")).collect();
-    files.push(file(
-        "txn_state/slot-1.json".to_owned(),
-        &format!("{{{}}}", slot.join(",")),
-    ));
+    files.push(file("txn_state/slot-1.json".to_owned(), &format!("{{{}}}", slot.join(","))));
     for at in 0..MANY {
-        files.push(file(
-            format!("__consumer_offsets/d{}/g-{at}.json", at % 5),
-            r#"{"t/0":1}"#,
-        ));
+        files.push(file(format!("__consumer_offsets/d{}/g-{at}.json", at % 5), r#"{"t/0":1}"#));
         files.push(file(
             format!("__consumer_offsets/G-{}.json", at / 2 * 3 + at % 2),
             "[{\"t/07\":-1}]",
         ));
-        files.push(file(
-            format!("producer_ids/b-{at}.json"),
-            "{\"nextBlock\":1}",
-        ));
-        files.push(file(
-            format!("producer_fences/from-b-{at}.json"),
-            "{\"x\":1}",
-        ));
+        files.push(file(format!("producer_ids/b-{at}.json"), "{\"nextBlock\":1}"));
+        files.push(file(format!("producer_fences/from-b-{at}.json"), "{\"x\":1}"));
         let marker = format!(
             r#"{{"transactionalId":"t-{at}","producerId":1099511627787,"producerEpoch":-1,"commit":true,"coordinatorEpoch":0,"partitions":[]}}"#
         );
@@ -67,11 +55,7 @@ fn analyzes_a_large_malformed_volume() {
     assert!(format!("{:?}", read_incrementally(&files)) == format!("{volume:?}"));
     let report = analyze(&volume);
     assert_eq!(
-        (
-            report.brokers.len(),
-            report.groups.len(),
-            report.transactions.len()
-        ),
+        (report.brokers.len(), report.groups.len(), report.transactions.len()),
         (MANY, 2 * MANY, MANY)
     );
     assert_eq!(diff(&volume, &Volume::default()).moved.len(), 2 * MANY);
@@ -130,11 +114,8 @@ fn analysis_survives_arbitrary_files() {
 }
 
 fn check(tally: &Tally<&str>, report: &Report) -> Result<(), TestCaseError> {
-    let groups: BTreeSet<&str> = report
-        .groups
-        .iter()
-        .map(|group| group.group_id.as_str())
-        .collect();
+    let groups: BTreeSet<&str> =
+        report.groups.iter().map(|group| group.group_id.as_str()).collect();
     tally.count_if(GROUPS, report.groups.len() > 1);
     prop_assert_eq!(groups.len(), report.groups.len());
     for finding in &report.findings {
@@ -192,9 +173,7 @@ impl Damage {
                     "4294967295",
                     "32767",
                 ][self.position.index(6)];
-                let digit = text
-                    .find(|ch: char| ch.is_ascii_digit())
-                    .unwrap_or(text.len());
+                let digit = text.find(|ch: char| ch.is_ascii_digit()).unwrap_or(text.len());
                 let rest = text[digit..].trim_start_matches(|ch: char| ch.is_ascii_digit());
                 file.text = Some(format!("{}{number}{rest}", &text[..digit]));
             }
@@ -214,18 +193,8 @@ fn damage() -> impl Strategy<Value = Damage> {
         ])
         .prop_map(str::to_owned),
     ];
-    (
-        any::<prop::sample::Index>(),
-        any::<prop::sample::Index>(),
-        0u8..9,
-        text,
-    )
-        .prop_map(|(file, position, kind, text)| Damage {
-            file,
-            position,
-            kind,
-            text,
-        })
+    (any::<prop::sample::Index>(), any::<prop::sample::Index>(), 0u8..9, text)
+        .prop_map(|(file, position, kind, text)| Damage { file, position, kind, text })
 }
 
 fn any_file() -> impl Strategy<Value = File> {

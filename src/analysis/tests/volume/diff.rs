@@ -12,10 +12,7 @@ fn diff_of_identical_volumes_is_empty() {
     for name in SNAPSHOTS {
         let volume = snapshot(name);
         let same = diff(&volume, &volume);
-        assert_eq!(
-            (same.moved, same.only_before, same.only_after),
-            (vec![], vec![], vec![])
-        );
+        assert_eq!((same.moved, same.only_before, same.only_after), (vec![], vec![], vec![]));
     }
 }
 
@@ -57,10 +54,7 @@ fn diff_reports_moves_with_reasons() {
         ]
     );
     assert_eq!(
-        moved(
-            &entry(three, "group-1=kaas-1"),
-            &entry(three, "group-1=kaas-0")
-        ),
+        moved(&entry(three, "group-1=kaas-1"), &entry(three, "group-1=kaas-0")),
         [
             "group-1: kaas-1 > kaas-0 move-entry-changed (explicit-entry-wins) The pin changed from kaas-1 to kaas-0, although kaas-1 is alive."
         ]
@@ -104,18 +98,12 @@ fn diff_reports_moves_with_reasons() {
         ["kaas-2 > kaas-0 alternate Its fallback broker, kaas-2, is dead; another one takes over."]
     );
     assert_eq!(
-        by_hash(
-            three,
-            "kaas-0 alive, kaas-1 alive, kaas-2 alive, kaas-3 alive, kaas-4 alive |"
-        ),
+        by_hash(three, "kaas-0 alive, kaas-1 alive, kaas-2 alive, kaas-3 alive, kaas-4 alive |"),
         [
             "kaas-1 > kaas-0 divisor The broker list changed (3 before, 5 now), which changes placement by hash."
         ]
     );
-    assert_eq!(
-        by_hash(three, "broken"),
-        ["kaas-1 > - acceptance There is no valid assignment."]
-    );
+    assert_eq!(by_hash(three, "broken"), ["kaas-1 > - acceptance There is no valid assignment."]);
     assert_eq!(
         by_hash("broken", three),
         ["- > kaas-1 acceptance A valid assignment is available again."]
@@ -124,14 +112,9 @@ fn diff_reports_moves_with_reasons() {
 
 #[test]
 fn diff_lists_added_and_removed_groups() {
-    let diff = LazyDiff::of(
-        &assignment("a alive | x=a, y=a"),
-        &assignment("a alive | y=a, z=a"),
-    );
+    let diff = LazyDiff::of(&assignment("a alive | x=a, y=a"), &assignment("a alive | y=a, z=a"));
     let value = json!({"moved": diff.moves(0..usize::MAX), "onlyBefore": diff.only_before, "onlyAfter": diff.only_after, "totals": diff.totals(), "gaps": diff.gaps, "reversed": diff.reversed});
-    let gap = orrery_analysis::volume::Gap::AssignmentOnly
-        .message()
-        .text();
+    let gap = orrery_analysis::volume::Gap::AssignmentOnly.message().text();
     assert_eq!(
         value,
         json!({

@@ -55,12 +55,7 @@ fn assignment_file(text: &str) -> File {
 
 fn line_of(finding: &orrery_analysis::volume::Problem) -> String {
     let severity = serde_json::to_value(finding.kind.severity).unwrap();
-    let mut line = format!(
-        "{} {} {}",
-        severity.as_str().unwrap(),
-        finding.code(),
-        finding.file
-    );
+    let mut line = format!("{} {} {}", severity.as_str().unwrap(), finding.code(), finding.file);
     if let Some(path) = &finding.path {
         line += &format!(" {path}");
     }

@@ -28,12 +28,8 @@ fn credentials_and_acls_are_dropped_unread() {
 
 #[test]
 fn detects_copies_of_secrets_but_not_group_files() {
-    let secret = [
-        "acls.json",
-        "__cluster/Credentials.json",
-        "credentials (1).json",
-        "credentials.json.bak",
-    ];
+    let secret =
+        ["acls.json", "__cluster/Credentials.json", "credentials (1).json", "credentials.json.bak"];
     let plain = [
         "acls-sync.json",
         "credentialsstore.json",
@@ -74,14 +70,7 @@ fn accepts_a_lone_assignment_and_an_empty_volume() {
         .find(|file| file.path.ends_with("/assignment.json"))
         .unwrap();
     let report = analyze(&Volume::read(vec![alone]));
-    assert_eq!(
-        (
-            report.totals.groups,
-            report.totals.explicit,
-            report.totals.files
-        ),
-        (28, 28, 0)
-    );
+    assert_eq!((report.totals.groups, report.totals.explicit, report.totals.files), (28, 28, 0));
     let nothing = analyze(&Volume::read(Vec::new()));
     assert_eq!(
         nothing.findings.iter().map(line_of).collect::<Vec<_>>(),
@@ -101,20 +90,14 @@ fn unreadable_assignment_is_an_error() {
         problem: Some("cut off".to_owned()),
         ..File::default()
     };
-    for unread in [
-        unread("assignment.json", FileKind::File),
-        unread(".", FileKind::Dir),
-    ] {
+    for unread in [unread("assignment.json", FileKind::File), unread(".", FileKind::Dir)] {
         let report = analyze(&Volume::read(vec![unread]));
         let found = report.findings.iter();
         assert_eq!(
             found.map(|found| found.message.text()).collect::<Vec<_>>(),
             ["This tool could not read assignment.json: cut off."]
         );
-        assert_eq!(
-            line_of(&report.findings[0]),
-            "error assignment-unreadable assignment.json"
-        );
+        assert_eq!(line_of(&report.findings[0]), "error assignment-unreadable assignment.json");
     }
 }
 
@@ -136,10 +119,7 @@ fn unreadable_directory_is_an_error() {
         file("producer_fences/from-main.json", None, Some(NOT_UTF8)),
     ]);
     let report = analyze(&volume);
-    let severe = report
-        .findings
-        .iter()
-        .filter(|finding| finding.kind.severity < Severity::Info);
+    let severe = report.findings.iter().filter(|finding| finding.kind.severity < Severity::Info);
     let messages: Vec<String> = severe.map(|finding| finding.message.text()).collect();
     assert_eq!(
         messages,
@@ -157,38 +137,19 @@ fn rejected_assignment_is_located_and_leaves_groups_unserved() {
     let mut files = files_of("messy");
     for file in &mut files {
         if file.path.ends_with("/assignment.json") {
-            file.text = file
-                .text
-                .as_ref()
-                .map(|text| text.replace("\"dead\"", "\"asleep\""));
+            file.text = file.text.as_ref().map(|text| text.replace("\"dead\"", "\"asleep\""));
         }
     }
     let report = analyze(&Volume::read(files));
     assert!(!report.assignment_accepted);
-    let finding = report
-        .findings
-        .iter()
-        .find(|finding| finding.code() == "assignment-refused")
-        .unwrap();
+    let finding =
+        report.findings.iter().find(|finding| finding.code() == "assignment-refused").unwrap();
     assert_eq!(
-        (
-            finding.path.as_deref(),
-            finding.at.map(|at| (at.line, at.column))
-        ),
+        (finding.path.as_deref(), finding.at.map(|at| (at.line, at.column))),
         (Some("$.brokers[3].health"), Some((1, 387)))
     );
-    assert!(
-        report
-            .groups
-            .iter()
-            .all(|group| group.coordinator.is_none() && !group.served)
-    );
-    assert!(
-        report
-            .groups
-            .iter()
-            .any(|group| group.group_id == "beyond-2-53")
-    );
+    assert!(report.groups.iter().all(|group| group.coordinator.is_none() && !group.served));
+    assert!(report.groups.iter().any(|group| group.group_id == "beyond-2-53"));
 }
 
 #[test]

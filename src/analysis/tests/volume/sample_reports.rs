@@ -23,10 +23,8 @@ fn groups_match_the_kaas_loaders() {
         assert_eq!(report["assignmentVersion"], expected["assignmentVersion"]);
         let expected = expected["groups"].as_object().unwrap();
         let groups = report["groups"].as_array().unwrap();
-        let ids: BTreeSet<&str> = groups
-            .iter()
-            .map(|group| group["groupId"].as_str().unwrap())
-            .collect();
+        let ids: BTreeSet<&str> =
+            groups.iter().map(|group| group["groupId"].as_str().unwrap()).collect();
         assert_eq!(ids, expected.keys().map(String::as_str).collect(), "{name}");
         assert_eq!(ids.len(), groups.len());
         for group in groups {
@@ -48,10 +46,7 @@ fn groups_match_the_kaas_loaders() {
             } else {
                 assert_eq!(group["file"]["loads"], file["loads"], "{name}: {id:?}");
                 if file["loads"] == true {
-                    assert_eq!(
-                        group["file"]["keysInFile"], file["keysInFile"],
-                        "{name}: {id:?}"
-                    );
+                    assert_eq!(group["file"]["keysInFile"], file["keysInFile"], "{name}: {id:?}");
                     assert_eq!(
                         group["file"]["reachableOffsets"], file["reachableOffsets"],
                         "{name}: {id:?}"
@@ -86,10 +81,8 @@ fn transactions_match_the_kaas_loaders() {
             })
             .collect();
         compared += found.len();
-        let wanted: Vec<(&str, Value)> = expected
-            .iter()
-            .map(|(id, value)| (id.as_str(), value.clone()))
-            .collect();
+        let wanted: Vec<(&str, Value)> =
+            expected.iter().map(|(id, value)| (id.as_str(), value.clone())).collect();
         assert_eq!(found, wanted, "{name}");
     }
     assert_eq!(compared, 7 + 5 + 9);
@@ -109,10 +102,7 @@ fn findings_match_golden_files() {
     for name in SNAPSHOTS {
         let report = analyze(&snapshot(name));
         let lines: Vec<String> = report.findings.iter().map(line_of).collect();
-        golden(
-            &format!("snapshots/{name}.findings.txt"),
-            &(lines.join("\n") + "\n"),
-        );
+        golden(&format!("snapshots/{name}.findings.txt"), &(lines.join("\n") + "\n"));
     }
 }
 
@@ -120,10 +110,7 @@ fn findings_match_golden_files() {
 fn messy_volume_has_all_expected_findings_and_no_extra_errors() {
     let rows = read(&tests().join("snapshots/messy.findings.md"));
     let row_severity = |row: &str| {
-        let line = rows
-            .lines()
-            .find(|line| line.starts_with(&format!("| {row} |")))
-            .unwrap();
+        let line = rows.lines().find(|line| line.starts_with(&format!("| {row} |"))).unwrap();
         line.split('|').nth(2).unwrap().trim().to_owned()
     };
     // The list describes this release.
@@ -135,10 +122,7 @@ fn messy_volume_has_all_expected_findings_and_no_extra_errors() {
         .chain((1..=25).map(|number| format!("O{number}")))
         .chain((1..=16).map(|number| format!("T{number}")))
         .collect();
-    let missing: Vec<&String> = all
-        .iter()
-        .filter(|row| !found.contains(row.as_str()))
-        .collect();
+    let missing: Vec<&String> = all.iter().filter(|row| !found.contains(row.as_str())).collect();
     assert_eq!(missing, Vec::<&String>::new());
     for finding in &report.findings {
         if finding.kind.severity == Severity::Error {
@@ -150,11 +134,7 @@ fn messy_volume_has_all_expected_findings_and_no_extra_errors() {
         let is_error =
             |finding: &&orrery_analysis::volume::Problem| finding.kind.severity == Severity::Error;
         assert!(
-            report
-                .findings
-                .iter()
-                .filter(is_error)
-                .any(|finding| row_of(finding) == row),
+            report.findings.iter().filter(is_error).any(|finding| row_of(finding) == row),
             "{row}"
         );
     }
@@ -193,10 +173,7 @@ fn healthy_volume_has_no_errors_or_warnings() {
     let report = report_of("healthy");
     assert_eq!(report["totals"]["errors"], 0);
     assert_eq!(report["totals"]["warnings"], 0);
-    assert_eq!(
-        [&report["totals"]["explicit"], &report["totals"]["hash"]],
-        [&json!(19), &json!(5)]
-    );
+    assert_eq!([&report["totals"]["explicit"], &report["totals"]["hash"]], [&json!(19), &json!(5)]);
     let load: Vec<_> = report["brokers"]
         .as_array()
         .unwrap()
@@ -214,10 +191,7 @@ fn report_ignores_path_prefix_and_file_order() {
         for prefix in ["", "__cluster/", "./", "backup of 2026/data/__cluster/"] {
             let renamed = files.iter().rev().map(|file| {
                 let (_, inside) = file.path.split_once("__cluster").unwrap();
-                File {
-                    path: format!("{prefix}{}", inside.trim_start_matches('/')),
-                    ..file.clone()
-                }
+                File { path: format!("{prefix}{}", inside.trim_start_matches('/')), ..file.clone() }
             });
             let report = json_of(&analyze(&Volume::read(renamed.collect())));
             assert_eq!(report, whole, "{name} {prefix}");

@@ -19,14 +19,7 @@ impl Analysis {
         let brokers =
             view.map(|view| broker_reports(view, &self.extras, &self.counts, &transactions));
         let totals = totals(self.counts.totals, &transactions, &self.findings);
-        let assessment = assess(
-            volume,
-            &self.extras,
-            view,
-            &self.clock,
-            &totals,
-            &self.findings,
-        );
+        let assessment = assess(volume, &self.extras, view, &self.clock, &totals, &self.findings);
         LazyReport {
             report: Report {
                 verdict: Verdict::of(&assessment),

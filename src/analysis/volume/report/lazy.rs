@@ -114,13 +114,7 @@ impl LazyReport {
                 Vec::from_iter(self.group_kinds(volume, index).iter().map(|kind| kind.name));
             kinds.sort_unstable();
             kinds.dedup();
-            Some(group_report(
-                volume,
-                &self.clock,
-                self.view.as_deref(),
-                &group,
-                kinds,
-            ))
+            Some(group_report(volume, &self.clock, self.view.as_deref(), &group, kinds))
         })
     }
 

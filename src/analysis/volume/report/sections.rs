@@ -30,24 +30,17 @@ pub(super) fn group_report(
     GroupReport {
         group_id: group.id.to_owned(),
         coordinator: owner.map(str::to_owned),
-        served: view
-            .zip(owner)
-            .is_some_and(|(view, owner)| view.serves(owner)),
+        served: view.zip(owner).is_some_and(|(view, owner)| view.serves(owner)),
         tier: ownership.map_or(Tier::None, |ownership| ownership.tier),
         entries: group.entries.map_or(0, |entries| entries.count),
-        hash_coordinator: ownership
-            .and_then(|ownership| ownership.hash_broker)
-            .map(str::to_owned),
+        hash_coordinator: ownership.and_then(|ownership| ownership.hash_broker).map(str::to_owned),
         preferred: view.and_then(|view| view.home(group.id)).map(str::to_owned),
         file: group.file.map(file_report),
         offsets: group.file.map(offset_reports).unwrap_or_default(),
-        offsets_known: group.file.map_or_else(
-            || volume.has_all_offsets_files(),
-            |file| file.content.loaded().is_some(),
-        ),
-        last_commit_at: group
+        offsets_known: group
             .file
-            .and_then(|file| utc_time(clock.written_ms(file.modified_ms)?)),
+            .map_or_else(|| volume.has_all_offsets_files(), |file| file.content.loaded().is_some()),
+        last_commit_at: group.file.and_then(|file| utc_time(clock.written_ms(file.modified_ms)?)),
         kinds,
     }
 }
@@ -63,11 +56,8 @@ pub(crate) fn file_report(file: &GroupFile) -> FileReport {
 }
 
 fn offset_reports(file: &GroupFile) -> Vec<OffsetReport> {
-    let offsets = file
-        .content
-        .loaded()
-        .map(|offsets| offsets.offsets.as_slice())
-        .unwrap_or_default();
+    let offsets =
+        file.content.loaded().map(|offsets| offsets.offsets.as_slice()).unwrap_or_default();
     let report = |committed: &orrery_model::kaas::offsets::Committed| {
         let (topic, partition) = committed.place()?;
         Some(OffsetReport {
@@ -87,12 +77,7 @@ pub(super) fn transaction_reports(
 ) -> Vec<TransactionReport> {
     let mut reports = Vec::new();
     for file in slots.files(volume) {
-        for (id, state) in file
-            .content
-            .loaded()
-            .into_iter()
-            .flat_map(|slot| &slot.entries)
-        {
+        for (id, state) in file.content.loaded().into_iter().flat_map(|slot| &slot.entries) {
             let coordinator = view.and_then(|view| view.transaction_owner(id).broker);
             reports.push(TransactionReport {
                 transactional_id: id.clone(),
@@ -117,9 +102,8 @@ pub(super) fn broker_reports(
     counts: &GroupCounts,
     transactions: &[TransactionReport],
 ) -> Vec<BrokerReport> {
-    let coordinators = transactions
-        .iter()
-        .flat_map(|transaction| transaction.coordinator.as_deref());
+    let coordinators =
+        transactions.iter().flat_map(|transaction| transaction.coordinator.as_deref());
     let coordinators = count_by_broker(coordinators);
     let leaders = view.assignment().partitions.iter();
     let leaders = count_by_broker(leaders.map(|row| row.broker.as_str()));

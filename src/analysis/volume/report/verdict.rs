@@ -37,18 +37,11 @@ pub(super) fn assess(
     }
     unchecked.extend(Unchecked::healthz(extras));
 
-    let (missing, removed) = view
-        .map(|view| unlisted(volume, view, extras))
-        .unwrap_or_default();
+    let (missing, removed) = view.map(|view| unlisted(volume, view, extras)).unwrap_or_default();
     let states = [&*findings.states, &findings.exempt_states].concat();
-    let (upgrade, outages, rollout) = (
-        WaitingUpgrade::of(extras),
-        outages(&states),
-        extras.rollout.as_ref(),
-    );
-    let is_rolling_out = states
-        .iter()
-        .any(|one| one.kind == registry::ROLLOUT_UNFINISHED);
+    let (upgrade, outages, rollout) =
+        (WaitingUpgrade::of(extras), outages(&states), extras.rollout.as_ref());
+    let is_rolling_out = states.iter().any(|one| one.kind == registry::ROLLOUT_UNFINISHED);
     let (status, headline) = if gaps.iter().any(Gap::is_damage) {
         (Status::Incomplete, Headline::VolumeDamaged)
     } else if let Some(problem) = findings.headline(totals.unserved) {
@@ -125,9 +118,7 @@ fn missing_times(clock: &Clock, totals: &Totals, findings: &FindingList) -> Opti
 /// Whether a pod that the assignment does not list may still be starting.
 fn is_assignment_recent(clock: &Clock) -> bool {
     const POD_REPLACEMENT_MAX_MS: i64 = 600_000;
-    let age_ms = clock
-        .assignment_ms
-        .and_then(|written| clock.age_ms(written));
+    let age_ms = clock.assignment_ms.and_then(|written| clock.age_ms(written));
     age_ms.is_none_or(|age| age <= POD_REPLACEMENT_MAX_MS)
 }
 
@@ -162,15 +153,8 @@ fn outages(states: &[Problem]) -> Vec<Line> {
         let brokers = Vec::from_iter(own.filter_map(Problem::broker).map(str::to_owned));
         lines.extend((!brokers.is_empty()).then_some(Line::Outage { state, brokers }));
     }
-    let is_any_down = lines.iter().any(|line| {
-        !matches!(
-            line,
-            Line::Outage {
-                state: Outage::Draining,
-                ..
-            }
-        )
-    });
+    let is_any_down =
+        lines.iter().any(|line| !matches!(line, Line::Outage { state: Outage::Draining, .. }));
     lines.extend(is_any_down.then_some(Line::CheckPods));
     lines
 }

@@ -26,16 +26,9 @@ pub(super) fn tables(playback: &Playback, locale: Locale) -> Vec<Observation> {
         rows: rows.unwrap_or_default(),
     };
     let rows = |lines: Vec<Line>| {
-        Some(
-            lines
-                .into_iter()
-                .map(|line| vec![time(line.at), line.pod, line.text])
-                .collect(),
-        )
+        Some(lines.into_iter().map(|line| vec![time(line.at), line.pod, line.text]).collect())
     };
-    let snapshots = [EARLIER, playback.end()]
-        .into_iter()
-        .map(|at| snapshot(playback, at));
+    let snapshots = [EARLIER, playback.end()].into_iter().map(|at| snapshot(playback, at));
     vec![
         table(
             "brokers",
@@ -98,11 +91,7 @@ fn snapshot(playback: &Playback, at: Millis) -> Option<Vec<String>> {
 fn brokers(playback: &Playback) -> Option<Rows> {
     let now = VolumeSnapshot::at(playback, playback.end())?;
     let rows = now.volume.accepted()?.brokers.iter().map(|broker| {
-        let pod = if now.extras.is_ready(&broker.id) == Some(true) {
-            "Ready"
-        } else {
-            "not Ready"
-        };
+        let pod = if now.extras.is_ready(&broker.id) == Some(true) { "Ready" } else { "not Ready" };
         vec![
             broker.id.to_string(),
             broker.health.as_str().to_owned(),
@@ -140,19 +129,13 @@ fn broker_lines(playback: &Playback) -> Vec<Line> {
     let (mut lines, mut holder) = (Vec::new(), Some("kaas-0"));
     let mut refused = BTreeSet::new();
     for event in playback.events().iter().filter(|event| event.at > EARLIER) {
-        let (Some(broker), group) = (
-            event.broker.as_deref(),
-            event.group.as_deref().unwrap_or_default(),
-        ) else {
+        let (Some(broker), group) =
+            (event.broker.as_deref(), event.group.as_deref().unwrap_or_default())
+        else {
             continue;
         };
-        let mut log = |pod: &str, text| {
-            lines.push(Line {
-                at: event.at,
-                pod: pod.to_owned(),
-                text,
-            })
-        };
+        let mut log =
+            |pod: &str, text| lines.push(Line { at: event.at, pod: pod.to_owned(), text });
         match &event.what {
             EventKind::BrokerStarted => log(broker, "INFO kaas: kaas starting".to_owned()),
             EventKind::BrokerStopped => holder = holder.filter(|holder| *holder != broker),
@@ -165,15 +148,9 @@ fn broker_lines(playback: &Playback) -> Vec<Line> {
                         ),
                     );
                 }
-                log(
-                    broker,
-                    format!("INFO {ELECTION} acquired epoch={epoch} identity={broker}"),
-                );
+                log(broker, format!("INFO {ELECTION} acquired epoch={epoch} identity={broker}"));
             }
-            EventKind::GroupGained {
-                from: Some(from),
-                version,
-            } => {
+            EventKind::GroupGained { from: Some(from), version } => {
                 log(
                     broker,
                     format!(
@@ -181,10 +158,7 @@ fn broker_lines(playback: &Playback) -> Vec<Line> {
                     ),
                 );
             }
-            EventKind::GroupLost {
-                to: Some(to),
-                version,
-            } => log(
+            EventKind::GroupLost { to: Some(to), version } => log(
                 broker,
                 format!(
                     "{TAKEOVER} away; relinquishing in-memory state group_id={group} from={broker} to=\"{to}\" assignment_version={version}"
@@ -237,14 +211,12 @@ fn consumer_line(playback: &Playback, event: &Event) -> Option<String> {
         EventKind::CoordinatorFound { by } => {
             format!("Discovered group coordinator {}", address(by))
         }
-        EventKind::CoordinatorLost { by } => format!(
-            "Group coordinator {} is unavailable or invalid",
-            address(by)
-        ),
-        EventKind::ClientRefused {
-            error: error @ "UNKNOWN_MEMBER_ID",
-            ..
-        } => format!("Resetting generation and member id due to: encountered {error}"),
+        EventKind::CoordinatorLost { by } => {
+            format!("Group coordinator {} is unavailable or invalid", address(by))
+        }
+        EventKind::ClientRefused { error: error @ "UNKNOWN_MEMBER_ID", .. } => {
+            format!("Resetting generation and member id due to: encountered {error}")
+        }
         EventKind::ClientAssigned { partitions } => {
             let simulation = playback.state_at(playback.frames_by(event.at));
             let file = simulation.system().kaas().ok()?.file_text(OFFSETS_FILE)?;
@@ -253,15 +225,11 @@ fn consumer_line(playback: &Playback, event: &Event) -> Option<String> {
             let first = partitions
                 .iter()
                 .find(|one| !file.contains(&format!("\"{}/{}\"", one.topic, one.partition)))?;
-            format!(
-                "Found no committed offset for partition {}-{}",
-                first.topic, first.partition
-            )
+            format!("Found no committed offset for partition {}-{}", first.topic, first.partition)
         }
-        EventKind::ClientEnded => format!(
-            "App info kafka.consumer for {} unregistered",
-            event.client.as_deref()?
-        ),
+        EventKind::ClientEnded => {
+            format!("App info kafka.consumer for {} unregistered", event.client.as_deref()?)
+        }
         _ => return None,
     })
 }

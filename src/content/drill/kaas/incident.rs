@@ -93,9 +93,7 @@ pub(super) const ALL: [Incident; 5] = [
         alert: keys::KAAS_DRILL_ALERT_VERSIONS,
         now: 180_000,
         fault: || {
-            let holders = (50_000..)
-                .step_by(40_000)
-                .zip(["kaas-1", "kaas-2", "kaas-1", "kaas-0"]);
+            let holders = (50_000..).step_by(40_000).zip(["kaas-1", "kaas-2", "kaas-1", "kaas-0"]);
             holders.map(|(at, to)| move_lease(at, to)).collect()
         },
     },

@@ -24,25 +24,15 @@ pub struct DrillOutcome {
 }
 
 impl DrillOutcome {
-    pub(super) fn of(
-        Attempt {
-            playback,
-            scenario,
-            remarks,
-        }: Attempt,
-    ) -> Self {
+    pub(super) fn of(Attempt { playback, scenario, remarks }: Attempt) -> Self {
         let lag = Ownership::of(&playback, GROUP).lag(Workload::default());
-        let last = playback
-            .events()
-            .iter()
-            .filter(|event| event.at + ACTION_MS / 2 > playback.end());
+        let last =
+            playback.events().iter().filter(|event| event.at + ACTION_MS / 2 > playback.end());
         let last = Vec::from_iter(last.map(|event| &event.what));
         let commits = last
             .iter()
             .any(|what| matches!(what, EventKind::FileWritten { path } if &**path == OFFSETS_FILE));
-        let elects = last
-            .iter()
-            .any(|what| matches!(what, EventKind::ControllerElected { .. }));
+        let elects = last.iter().any(|what| matches!(what, EventKind::ControllerElected { .. }));
         let runs = are_running(&playback);
         let faults = [
             (lag.skipped > 0)

@@ -80,16 +80,11 @@ pub(super) fn run(incident: &Incident, actions: &[DrillAction]) -> Result<Attemp
         if loses_lease {
             let at = at + ACTION_MS * 2 / 3;
             let snapshot = VolumeSnapshot::at(&incident::play(&steps, at)?, at);
-            let holder = snapshot
-                .as_ref()
-                .and_then(|now| Some(now.volume.accepted()?.controller.as_str()));
+            let holder =
+                snapshot.as_ref().and_then(|now| Some(now.volume.accepted()?.controller.as_str()));
             steps.push(incident::move_lease(
                 at,
-                if holder == Some("kaas-0") {
-                    "kaas-2"
-                } else {
-                    "kaas-0"
-                },
+                if holder == Some("kaas-0") { "kaas-2" } else { "kaas-0" },
             ));
         }
     }
@@ -123,11 +118,8 @@ pub(super) fn are_running(playback: &Playback) -> bool {
 }
 
 fn runs(playback: &Playback, consumer: &str) -> bool {
-    let mut own = playback
-        .events()
-        .iter()
-        .rev()
-        .filter(|event| event.client.as_deref() == Some(consumer));
+    let mut own =
+        playback.events().iter().rev().filter(|event| event.client.as_deref() == Some(consumer));
     own.find_map(|event| match event.what {
         EventKind::ClientStarted => Some(true),
         EventKind::ClientEnded => Some(false),
@@ -143,16 +135,8 @@ fn steps_of(
     at: Millis,
 ) -> Option<Result<Vec<Value>, Key>> {
     let simulation = playback.state_at(playback.len());
-    let coordinator = simulation
-        .system()
-        .kaas()
-        .ok()?
-        .file_view()?
-        .coordinator(GROUP)?;
-    let is_ready = VolumeSnapshot::at(playback, at)?
-        .extras
-        .is_ready(coordinator)
-        == Some(true);
+    let coordinator = simulation.system().kaas().ok()?.file_view()?.coordinator(GROUP)?;
+    let is_ready = VolumeSnapshot::at(playback, at)?.extras.is_ready(coordinator) == Some(true);
     let is_running = simulation
         .snapshot()
         .brokers
@@ -160,9 +144,8 @@ fn steps_of(
         .any(|broker| &*broker.id == coordinator && broker.health != Health::Dead);
     let earlier = playback.state_at(playback.frames_by(EARLIER));
     let saved = earlier.system().kaas().ok()?.file_text(OFFSETS_FILE)?;
-    let (running, stopped): (Vec<_>, Vec<_>) = CONSUMERS
-        .into_iter()
-        .partition(|(id, ..)| runs(playback, id));
+    let (running, stopped): (Vec<_>, Vec<_>) =
+        CONSUMERS.into_iter().partition(|(id, ..)| runs(playback, id));
     Some(match (action, are_running(playback)) {
         (DrillAction::StopConsumers, _) if running.is_empty() => {
             Err(keys::KAAS_DRILL_ALREADY_STOPPED)
@@ -178,9 +161,9 @@ fn steps_of(
             Err(keys::KAAS_DRILL_UNREADABLE)
         }
         (DrillAction::RestoreOffsets, false) => Ok(vec![restore(at, coordinator, &saved)?]),
-        (DrillAction::PutFileBack, _) => Ok(vec![
-            json!({"at": at, "cluster": "putFile", "path": OFFSETS_FILE, "text": &*saved}),
-        ]),
+        (DrillAction::PutFileBack, _) => {
+            Ok(vec![json!({"at": at, "cluster": "putFile", "path": OFFSETS_FILE, "text": &*saved})])
+        }
         (DrillAction::DeletePod, _) if !is_running => Err(keys::KAAS_DRILL_POD_PENDING),
         (DrillAction::DeletePod, _) => Ok(vec![
             on_broker(at, "shutdown", coordinator),

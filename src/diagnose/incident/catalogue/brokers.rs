@@ -31,29 +31,15 @@ pub(super) const COORDINATOR_MOVED: Entry = Entry {
     ],
     remedies: &[
         Action
-            .of(
-                keys::COORDINATOR_MOVED_ADVICE_OFFSETS,
-                &[KAAS, Not(&WORKER)],
-            )
+            .of(keys::COORDINATOR_MOVED_ADVICE_OFFSETS, &[KAAS, Not(&WORKER)])
             .then(&[keys::COORDINATOR_MOVED_ADVICE_RESTORE]),
+        Action.of(keys::COORDINATOR_MOVED_ADVICE_WAIT, &[Not(&GAVE_UP), WORKER]).then(&[
+            keys::COORDINATOR_MOVED_ADVICE_RECONNECT,
+            keys::COORDINATOR_MOVED_ADVICE_STOPPED,
+        ]),
         Action
-            .of(
-                keys::COORDINATOR_MOVED_ADVICE_WAIT,
-                &[Not(&GAVE_UP), WORKER],
-            )
-            .then(&[
-                keys::COORDINATOR_MOVED_ADVICE_RECONNECT,
-                keys::COORDINATOR_MOVED_ADVICE_STOPPED,
-            ]),
-        Action
-            .of(
-                keys::COORDINATOR_MOVED_ADVICE_PROGRESS,
-                &[Not(&GAVE_UP), Not(&WORKER)],
-            )
-            .then(&[
-                keys::COORDINATOR_MOVED_ADVICE_RESTART,
-                keys::COORDINATOR_MOVED_ADVICE_STOPPED,
-            ])
+            .of(keys::COORDINATOR_MOVED_ADVICE_PROGRESS, &[Not(&GAVE_UP), Not(&WORKER)])
+            .then(&[keys::COORDINATOR_MOVED_ADVICE_RESTART, keys::COORDINATOR_MOVED_ADVICE_STOPPED])
             .using(Tool::DescribeGroup),
         Action.of(keys::COORDINATOR_MOVED_ADVICE_STOPPED, &[GAVE_UP]),
         Action.of(keys::COORDINATOR_MOVED_ADVICE_SILENT, &[SILENT]),
@@ -65,10 +51,7 @@ pub(super) const COORDINATOR_MOVED: Entry = Entry {
             .of(keys::COORDINATOR_MOVED_ADVICE_KAAS, &[KAAS])
             .caution()
             .then(&[keys::COORDINATOR_MOVED_ADVICE_STABLE]),
-        Action.of(
-            keys::COORDINATOR_MOVED_ADVICE_CHECK,
-            &[UNKNOWN_SYSTEM, Not(&WORKER)],
-        ),
+        Action.of(keys::COORDINATOR_MOVED_ADVICE_CHECK, &[UNKNOWN_SYSTEM, Not(&WORKER)]),
     ],
 };
 
@@ -114,10 +97,7 @@ pub(super) const COORDINATOR_UNAVAILABLE: Entry = Entry {
                 ],
             )
             .then(&[keys::COORDINATOR_UNAVAILABLE_ADVICE_CLIENT]),
-        Action.of(
-            keys::COORDINATOR_UNAVAILABLE_ADVICE_REPLICATION,
-            &[KAFKA, NoVariant],
-        ),
+        Action.of(keys::COORDINATOR_UNAVAILABLE_ADVICE_REPLICATION, &[KAFKA, NoVariant]),
         Action.of(
             keys::COORDINATOR_UNAVAILABLE_ADVICE_MIN_ISR,
             &[KAFKA, Variant(Detail::BelowMinIsr)],
@@ -131,20 +111,12 @@ pub(super) const COORDINATOR_UNAVAILABLE: Entry = Entry {
             &[KAFKA, Variant(Detail::NoBrokerAlive)],
         ),
         Action
-            .of(
-                keys::COORDINATOR_UNAVAILABLE_ADVICE_SIZE,
-                &[KAFKA, Variant(Detail::WriteRejected)],
-            )
+            .of(keys::COORDINATOR_UNAVAILABLE_ADVICE_SIZE, &[KAFKA, Variant(Detail::WriteRejected)])
             .then(&[keys::COORDINATOR_UNAVAILABLE_ADVICE_LIMIT]),
-        Action
-            .of(
-                keys::COORDINATOR_UNAVAILABLE_ADVICE_NETWORK,
-                &[KAFKA, SILENT],
-            )
-            .then(&[
-                keys::COORDINATOR_UNAVAILABLE_ADVICE_ONE_CLIENT,
-                keys::COORDINATOR_UNAVAILABLE_ADVICE_FROZEN,
-            ]),
+        Action.of(keys::COORDINATOR_UNAVAILABLE_ADVICE_NETWORK, &[KAFKA, SILENT]).then(&[
+            keys::COORDINATOR_UNAVAILABLE_ADVICE_ONE_CLIENT,
+            keys::COORDINATOR_UNAVAILABLE_ADVICE_FROZEN,
+        ]),
         Action
             .of(
                 keys::COORDINATOR_UNAVAILABLE_ADVICE_REFUSES,
@@ -155,10 +127,7 @@ pub(super) const COORDINATOR_UNAVAILABLE: Entry = Entry {
                 keys::COORDINATOR_UNAVAILABLE_ADVICE_FAILED_LOAD,
             ]),
         Action
-            .of(
-                keys::COORDINATOR_UNAVAILABLE_ADVICE_LOAD,
-                &[KAFKA, Variant(Detail::LoadFailed)],
-            )
+            .of(keys::COORDINATOR_UNAVAILABLE_ADVICE_LOAD, &[KAFKA, Variant(Detail::LoadFailed)])
             .then(&[keys::COORDINATOR_UNAVAILABLE_ADVICE_TAKE_OVER]),
         Action.of(
             keys::COORDINATOR_UNAVAILABLE_ADVICE_REFUSES_KAAS,
@@ -169,10 +138,8 @@ pub(super) const COORDINATOR_UNAVAILABLE: Entry = Entry {
             .following(shared::REPLACE_POD)
             .then(&[keys::COORDINATOR_UNAVAILABLE_ADVICE_LEASE]),
         Precaution.of(keys::ADVICE_RESTART_SAVE, &[UNKNOWN_SYSTEM, SILENT]),
-        Precaution.of(
-            keys::ADVICE_RESTART_SAVE,
-            &[UNKNOWN_SYSTEM, Variant(Detail::SameBrokerRefuses)],
-        ),
+        Precaution
+            .of(keys::ADVICE_RESTART_SAVE, &[UNKNOWN_SYSTEM, Variant(Detail::SameBrokerRefuses)]),
     ],
 };
 
@@ -232,10 +199,7 @@ pub(super) const BROKER_UNREACHABLE: Entry = Entry {
         Action
             .of(
                 keys::BROKER_UNREACHABLE_ADVICE_NETWORK,
-                &[
-                    Not(&Variant(Detail::LoopbackAddress)),
-                    Not(&Variant(Detail::Authentication)),
-                ],
+                &[Not(&Variant(Detail::LoopbackAddress)), Not(&Variant(Detail::Authentication))],
             )
             .then(&[keys::BROKER_UNREACHABLE_ADVICE_SECURITY]),
         Action.of(
@@ -246,14 +210,10 @@ pub(super) const BROKER_UNREACHABLE: Entry = Entry {
             keys::BROKER_UNREACHABLE_ADVICE_LOOPBACK_KAAS,
             &[KAAS, Variant(Detail::LoopbackAddress)],
         ),
-        Precaution.of(
-            keys::ADVICE_RESTART_SAVE,
-            &[UNKNOWN_SYSTEM, Variant(Detail::LoopbackAddress)],
-        ),
-        Action.of(
-            keys::BROKER_UNREACHABLE_ADVICE_AUTHENTICATION,
-            &[Variant(Detail::Authentication)],
-        ),
+        Precaution
+            .of(keys::ADVICE_RESTART_SAVE, &[UNKNOWN_SYSTEM, Variant(Detail::LoopbackAddress)]),
+        Action
+            .of(keys::BROKER_UNREACHABLE_ADVICE_AUTHENTICATION, &[Variant(Detail::Authentication)]),
         Action.of(keys::BROKER_UNREACHABLE_ADVICE_TASK, &[TASK]),
     ],
 };

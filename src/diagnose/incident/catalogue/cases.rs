@@ -35,10 +35,7 @@ const OTHER_RESETS: Remedies = &[
     ResetMethod
         .of(keys::ADVICE_RESET_ON_KAAS, &[KAAS, Not(&KEEPS_OFFSETS)])
         .resetting(ResetTo::File),
-    Precaution.of(
-        keys::ADVICE_RESET_SAVE,
-        &[UNKNOWN_SYSTEM, Not(&KEEPS_OFFSETS)],
-    ),
+    Precaution.of(keys::ADVICE_RESET_SAVE, &[UNKNOWN_SYSTEM, Not(&KEEPS_OFFSETS)]),
 ];
 
 impl Case {
@@ -56,18 +53,13 @@ impl Case {
 
     /// How urgent a diagnosis usually is, and where its repair stands among others.
     pub fn rank(case: Option<&Self>, cause: Cause) -> (Urgency, Stage) {
-        case.map_or((cause.kind().urgency, cause.kind().stage), |case| {
-            (case.urgency, case.stage)
-        })
+        case.map_or((cause.kind().urgency, cause.kind().stage), |case| (case.urgency, case.stage))
     }
 
     /// The title of a diagnosis, and what its remedies achieve.
     pub fn heading(case: Option<&Self>, cause: Cause) -> [Message; 2] {
         let own = case.and_then(|case| case.heading);
-        own.map_or_else(
-            || [cause.title(), cause.repair()],
-            |keys| keys.map(Message::new),
-        )
+        own.map_or_else(|| [cause.title(), cause.repair()], |keys| keys.map(Message::new))
     }
 
     /// The cases that a rule infers from several lines.
@@ -147,16 +139,11 @@ impl Case {
         summary: keys::REJECTED_ASSIGNMENT,
         effect: keys::EFFECT_REJECTED_ASSIGNMENT,
         has_outcome: false,
-        heading: Some([
-            keys::REJECTED_ASSIGNMENT_TITLE,
-            keys::REJECTED_ASSIGNMENT_REPAIR,
-        ]),
+        heading: Some([keys::REJECTED_ASSIGNMENT_TITLE, keys::REJECTED_ASSIGNMENT_REPAIR]),
         entry: Some("assignment-went-back"),
         remedies: &[
             &[],
-            &[Action
-                .of(keys::REJECTED_ASSIGNMENT_ADVICE, &[KAAS])
-                .using(Tool::AnalyzeVolume)],
+            &[Action.of(keys::REJECTED_ASSIGNMENT_ADVICE, &[KAAS]).using(Tool::AnalyzeVolume)],
         ],
         ..Self::ASSIGNED_TO_DEAD_BROKER
     };
@@ -184,14 +171,8 @@ impl Case {
         summary: keys::TWO_CONTROLLERS_REPLACED,
         urgency: Urgency::Check,
         stage: Stage::Rest,
-        heading: Some([
-            keys::TWO_CONTROLLERS_TITLE,
-            keys::TWO_CONTROLLERS_REPLACED_REPAIR,
-        ]),
-        remedies: &[
-            &[],
-            &[Action.of(keys::TWO_CONTROLLERS_ADVICE_UPGRADE, &[KAAS])],
-        ],
+        heading: Some([keys::TWO_CONTROLLERS_TITLE, keys::TWO_CONTROLLERS_REPLACED_REPAIR]),
+        remedies: &[&[], &[Action.of(keys::TWO_CONTROLLERS_ADVICE_UPGRADE, &[KAAS])]],
         ..Self::TWO_CONTROLLERS
     };
 
@@ -200,10 +181,7 @@ impl Case {
         effect: keys::EFFECT_UNREAD_OFFSETS_FILE,
         // A consumer can join a group whose file is damaged.
         has_outcome: false,
-        heading: Some([
-            keys::UNREAD_OFFSETS_FILE_TITLE,
-            keys::UNREAD_OFFSETS_FILE_REPAIR,
-        ]),
+        heading: Some([keys::UNREAD_OFFSETS_FILE_TITLE, keys::UNREAD_OFFSETS_FILE_REPAIR]),
         entry: Some("offsets-file-refused"),
         confirmation: Some(keys::UNREAD_OFFSETS_FILE_CONFIRMATION),
         remedies: &[&[Action
@@ -238,18 +216,12 @@ impl Case {
         urgency: Urgency::ActNow,
         stage: Stage::Offsets,
         has_outcome: true,
-        heading: Some([
-            keys::TOPIC_RECREATED_TITLE,
-            keys::OFFSET_OUT_OF_RANGE_REPAIR,
-        ]),
+        heading: Some([keys::TOPIC_RECREATED_TITLE, keys::OFFSET_OUT_OF_RANGE_REPAIR]),
         entry: None,
         confirmation: None,
         remedies: &[
             &[Action
-                .of(
-                    keys::OFFSET_OUT_OF_RANGE_ADVICE_RECREATED,
-                    &[KAFKA, Not(&KEEPS_OFFSETS)],
-                )
+                .of(keys::OFFSET_OUT_OF_RANGE_ADVICE_RECREATED, &[KAFKA, Not(&KEEPS_OFFSETS)])
                 .resetting(ResetTo::TopicStart)],
             OTHER_RESETS,
         ],
@@ -280,10 +252,7 @@ impl Case {
         confirmation: Some(keys::METADATA_CHANGED_CONFIRMATION_SKIPPED),
         remedies: &[
             &[Action
-                .of(
-                    keys::METADATA_CHANGED_ADVICE_SKIPPED,
-                    &[KAFKA, Not(&KEEPS_OFFSETS)],
-                )
+                .of(keys::METADATA_CHANGED_ADVICE_SKIPPED, &[KAFKA, Not(&KEEPS_OFFSETS)])
                 .resetting(ResetTo::PartitionStart)],
             OTHER_RESETS,
             &[Action.of(keys::METADATA_CHANGED_ADVICE_EARLIEST, &[])],
@@ -388,9 +357,7 @@ impl Case {
         entry: None,
         confirmation: Some(keys::PROCESSING_STALLED_CONFIRMATION_OUTAGE),
         remedies: &[
-            &[Action
-                .of(keys::PROCESSING_STALLED_ADVICE_OUTAGE, &[])
-                .caution()],
+            &[Action.of(keys::PROCESSING_STALLED_ADVICE_OUTAGE, &[]).caution()],
             &[Action.of(keys::PROCESSING_STALLED_ADVICE_FLUSH, &[TASK])],
         ],
     };
@@ -409,38 +376,26 @@ impl Case {
         heading: None,
         confirmation: None,
         remedies: &[
-            &[Action
-                .of(keys::POISON_RECORD_ADVICE_UNPROVEN, &[])
-                .caution()],
+            &[Action.of(keys::POISON_RECORD_ADVICE_UNPROVEN, &[]).caution()],
             &[Action.of(keys::POISON_RECORD_ADVICE_HANDLER, &[])],
         ],
         ..Self::FAILING_SINK
     };
 
-    pub const RECORD_RETRIED: Self = Self {
-        summary: keys::RECORD_RETRIED,
-        ..Self::SAME_SEEK
-    };
+    pub const RECORD_RETRIED: Self = Self { summary: keys::RECORD_RETRIED, ..Self::SAME_SEEK };
 
     pub const SCHEMA_UNAVAILABLE: Self = Self {
         summary: keys::SCHEMA_UNAVAILABLE,
         effect: keys::EFFECT_SHARED_FAULT,
-        heading: Some([
-            keys::SCHEMA_UNAVAILABLE_TITLE,
-            keys::PROCESSING_STALLED_REPAIR,
-        ]),
-        remedies: &[&[Action
-            .of(keys::PROCESSING_STALLED_ADVICE_REGISTRY, &[])
-            .caution()]],
+        heading: Some([keys::SCHEMA_UNAVAILABLE_TITLE, keys::PROCESSING_STALLED_REPAIR]),
+        remedies: &[&[Action.of(keys::PROCESSING_STALLED_ADVICE_REGISTRY, &[]).caution()]],
         ..Self::FAILING_SINK
     };
 
     pub const REFUSED_LOGIN: Self = Self {
         summary: keys::REFUSED_LOGIN,
         heading: Some([keys::REFUSED_LOGIN_TITLE, keys::PROCESSING_STALLED_REPAIR]),
-        remedies: &[&[Action
-            .of(keys::PROCESSING_STALLED_ADVICE_LOGIN, &[])
-            .caution()]],
+        remedies: &[&[Action.of(keys::PROCESSING_STALLED_ADVICE_LOGIN, &[]).caution()]],
         ..Self::SCHEMA_UNAVAILABLE
     };
 
@@ -449,9 +404,7 @@ impl Case {
         heading: Some([keys::WRONG_SETUP_TITLE, keys::PROCESSING_STALLED_REPAIR]),
         confirmation: Some(keys::PROCESSING_STALLED_CONFIRMATION_SETUP),
         remedies: &[
-            &[Action
-                .of(keys::PROCESSING_STALLED_ADVICE_SETUP, &[])
-                .caution()],
+            &[Action.of(keys::PROCESSING_STALLED_ADVICE_SETUP, &[]).caution()],
             &[Remark.of(keys::PROCESSING_STALLED_ADVICE_CONVERTER, &[TASK])],
         ],
         ..Self::SCHEMA_UNAVAILABLE
@@ -461,9 +414,7 @@ impl Case {
         summary: keys::DEAD_LETTER_FAILS,
         effect: keys::EFFECT_DEAD_LETTER,
         heading: Some([keys::DEAD_LETTER_TITLE, keys::DEAD_LETTER_REPAIR]),
-        remedies: &[&[Action
-            .of(keys::POISON_RECORD_ADVICE_DEAD_LETTER, &[])
-            .caution()]],
+        remedies: &[&[Action.of(keys::POISON_RECORD_ADVICE_DEAD_LETTER, &[]).caution()]],
         ..Self::SAME_SEEK
     };
 

@@ -11,11 +11,7 @@ pub(super) const POLL_TIMEOUT: Entry = Entry {
         None,
         Urgency::ActNow,
         Stage::Consumers,
-        [
-            keys::POLL_TIMEOUT_TITLE,
-            keys::POLL_TIMEOUT_REPAIR,
-            keys::POLL_TIMEOUT_EXPLANATION,
-        ],
+        [keys::POLL_TIMEOUT_TITLE, keys::POLL_TIMEOUT_REPAIR, keys::POLL_TIMEOUT_EXPLANATION],
     ),
     confirmation: keys::POLL_TIMEOUT_CONFIRMATION,
     error_texts: &[
@@ -42,10 +38,7 @@ pub(super) const POLL_TIMEOUT: Entry = Entry {
                 ],
             )
             .naming_poll_interval(),
-        Action.of(
-            keys::REBALANCE_TIMEOUT_ADVICE_LISTENER,
-            &[Variant(Detail::BlockedListener)],
-        ),
+        Action.of(keys::REBALANCE_TIMEOUT_ADVICE_LISTENER, &[Variant(Detail::BlockedListener)]),
         Action
             .of(keys::POLL_TIMEOUT_ADVICE_LIBRDKAFKA, &[LIBRDKAFKA])
             .then(&[keys::POLL_TIMEOUT_ADVICE_PAUSE]),
@@ -58,10 +51,7 @@ pub(super) const POLL_TIMEOUT: Entry = Entry {
         Action.of(keys::POLL_TIMEOUT_ADVICE_STREAMS, &[STREAMS]),
         Action.of(keys::POLL_TIMEOUT_ADVICE_WORKER, &[WORKER]),
         Remark.of(keys::POLL_TIMEOUT_ADVICE_TASK, &[TASK]),
-        Action.of(
-            keys::POLL_TIMEOUT_ADVICE_NO_RECORDS,
-            &[Variant(Detail::NoRecords)],
-        ),
+        Action.of(keys::POLL_TIMEOUT_ADVICE_NO_RECORDS, &[Variant(Detail::NoRecords)]),
     ],
 };
 
@@ -90,10 +80,7 @@ pub(super) const SESSION_TIMEOUT: Entry = Entry {
         "FENCED_MEMBER_EPOCH",
     ],
     remedies: &[
-        Action.of(
-            keys::SESSION_TIMEOUT_ADVICE_BROKER,
-            &[Variant(Detail::OneBroker)],
-        ),
+        Action.of(keys::SESSION_TIMEOUT_ADVICE_BROKER, &[Variant(Detail::OneBroker)]),
         Action
             .of(keys::SESSION_TIMEOUT_ADVICE_KAFKAJS, &[KAFKAJS])
             .then(&[keys::SESSION_TIMEOUT_ADVICE_KAFKAJS_TIMEOUT]),
@@ -106,14 +93,8 @@ pub(super) const SESSION_TIMEOUT: Entry = Entry {
             keys::SESSION_TIMEOUT_ADVICE_CLASSIC,
             &[CLASSIC, Not(&KAFKAJS), Not(&Variant(Detail::OneBroker))],
         ),
-        Alternative.of(
-            keys::SESSION_TIMEOUT_ADVICE_CONSUMER,
-            &[CONSUMER, NoVariant],
-        ),
-        Alternative.of(
-            keys::SESSION_TIMEOUT_ADVICE_STREAMS,
-            &[Variant(Detail::StreamsProtocol)],
-        ),
+        Alternative.of(keys::SESSION_TIMEOUT_ADVICE_CONSUMER, &[CONSUMER, NoVariant]),
+        Alternative.of(keys::SESSION_TIMEOUT_ADVICE_STREAMS, &[Variant(Detail::StreamsProtocol)]),
     ],
 };
 
@@ -136,11 +117,7 @@ pub(super) const MEMBER_CHURN: Entry = Entry {
         None,
         Urgency::ActSoon,
         Stage::Rest,
-        [
-            keys::MEMBER_CHURN_TITLE,
-            keys::MEMBER_CHURN_REPAIR,
-            keys::MEMBER_CHURN_EXPLANATION,
-        ],
+        [keys::MEMBER_CHURN_TITLE, keys::MEMBER_CHURN_REPAIR, keys::MEMBER_CHURN_EXPLANATION],
     ),
     confirmation: keys::MEMBER_CHURN_CONFIRMATION,
     error_texts: &[
@@ -184,15 +161,9 @@ pub(super) const REBALANCE_TIMEOUT: Entry = Entry {
         "FENCED_MEMBER_EPOCH",
     ],
     remedies: &[
-        Action.of(
-            keys::REBALANCE_TIMEOUT_ADVICE_LISTENER,
-            &[Variant(Detail::BlockedListener)],
-        ),
+        Action.of(keys::REBALANCE_TIMEOUT_ADVICE_LISTENER, &[Variant(Detail::BlockedListener)]),
         Action
-            .of(
-                keys::REBALANCE_TIMEOUT_ADVICE_WORK,
-                &[Not(&WORKER), NoVariant],
-            )
+            .of(keys::REBALANCE_TIMEOUT_ADVICE_WORK, &[Not(&WORKER), NoVariant])
             .then(&[keys::REBALANCE_TIMEOUT_ADVICE_STOP]),
         Action.of(keys::POLL_TIMEOUT_ADVICE_WORKER, &[WORKER]),
         Action.of(keys::POLL_TIMEOUT_ADVICE_SARAMA, &[SARAMA]),
@@ -211,11 +182,7 @@ pub(super) const SYNC_TIMEOUT: Entry = Entry {
         Some(System::Kafka),
         Urgency::ActNow,
         Stage::Consumers,
-        [
-            keys::SYNC_TIMEOUT_TITLE,
-            keys::SYNC_TIMEOUT_REPAIR,
-            keys::SYNC_TIMEOUT_EXPLANATION,
-        ],
+        [keys::SYNC_TIMEOUT_TITLE, keys::SYNC_TIMEOUT_REPAIR, keys::SYNC_TIMEOUT_EXPLANATION],
     ),
     confirmation: keys::SYNC_TIMEOUT_CONFIRMATION,
     error_texts: &[
@@ -315,33 +282,17 @@ pub(super) const COMMIT_DURING_REBALANCE: Entry = Entry {
         ],
     ),
     confirmation: keys::COMMIT_DURING_REBALANCE_CONFIRMATION,
-    error_texts: &[
-        "RebalanceInProgressException",
-        "undergoing a rebalance",
-        "ILLEGAL_GENERATION",
-    ],
+    error_texts: &["RebalanceInProgressException", "undergoing a rebalance", "ILLEGAL_GENERATION"],
     remedies: &[
         Action.of(keys::COMMIT_DURING_REBALANCE_ADVICE_REPEAT, &[NoVariant]),
         Action
-            .of(
-                keys::COMMIT_DURING_REBALANCE_ADVICE_JAVA,
-                &[PLAIN_JAVA, NoVariant],
-            )
+            .of(keys::COMMIT_DURING_REBALANCE_ADVICE_JAVA, &[PLAIN_JAVA, NoVariant])
             .then(&[keys::COMMIT_DURING_REBALANCE_ADVICE_REVOKED]),
-        Action.of(
-            keys::COMMIT_DURING_REBALANCE_ADVICE_LIBRDKAFKA,
-            &[LIBRDKAFKA, NoVariant],
-        ),
-        Action.of(
-            keys::COMMIT_DURING_REBALANCE_ADVICE_FRANZ_GO,
-            &[FRANZ_GO, NoVariant],
-        ),
+        Action.of(keys::COMMIT_DURING_REBALANCE_ADVICE_LIBRDKAFKA, &[LIBRDKAFKA, NoVariant]),
+        Action.of(keys::COMMIT_DURING_REBALANCE_ADVICE_FRANZ_GO, &[FRANZ_GO, NoVariant]),
         Action.of(keys::COMMIT_DURING_REBALANCE_ADVICE_PYTHON, &[KAFKA_PYTHON]),
         Action.of(keys::COMMIT_DURING_REBALANCE_ADVICE_PYTHON, &[AIOKAFKA]),
-        Action.of(
-            keys::COMMIT_DURING_REBALANCE_ADVICE_STALE,
-            &[Variant(Detail::StaleEpoch)],
-        ),
+        Action.of(keys::COMMIT_DURING_REBALANCE_ADVICE_STALE, &[Variant(Detail::StaleEpoch)]),
     ],
 };
 
@@ -351,11 +302,7 @@ pub(super) const REBALANCE_LOOP: Entry = Entry {
         None,
         Urgency::ActNow,
         Stage::Rest,
-        [
-            keys::REBALANCE_LOOP_TITLE,
-            keys::REBALANCE_LOOP_REPAIR,
-            keys::REBALANCE_LOOP_EXPLANATION,
-        ],
+        [keys::REBALANCE_LOOP_TITLE, keys::REBALANCE_LOOP_REPAIR, keys::REBALANCE_LOOP_EXPLANATION],
     ),
     confirmation: keys::REBALANCE_LOOP_CONFIRMATION,
     error_texts: &[
@@ -366,19 +313,11 @@ pub(super) const REBALANCE_LOOP: Entry = Entry {
     ],
     remedies: &[
         Action
-            .of(
-                keys::REBALANCE_LOOP_ADVICE_MEMBER,
-                &[Not(&Variant(Detail::ConfigTopicBehind))],
-            )
+            .of(keys::REBALANCE_LOOP_ADVICE_MEMBER, &[Not(&Variant(Detail::ConfigTopicBehind))])
             .then(&[keys::REBALANCE_LOOP_ADVICE_ALIKE]),
         Action.of(
             keys::REBALANCE_LOOP_ADVICE_SUBSCRIBE,
-            &[
-                Not(&Variant(Detail::ConfigTopicBehind)),
-                Not(&WORKER),
-                Not(&STREAMS),
-                Not(&TASK),
-            ],
+            &[Not(&Variant(Detail::ConfigTopicBehind)), Not(&WORKER), Not(&STREAMS), Not(&TASK)],
         ),
         Action.of(
             keys::MEMBER_CHURN_ADVICE_SARAMA,
@@ -388,10 +327,7 @@ pub(super) const REBALANCE_LOOP: Entry = Entry {
             keys::REBALANCE_LOOP_ADVICE_STREAMS,
             &[STREAMS, Not(&Variant(Detail::ConfigTopicBehind))],
         ),
-        Action.of(
-            keys::REBALANCE_LOOP_ADVICE_CONFIG_TOPIC,
-            &[Variant(Detail::ConfigTopicBehind)],
-        ),
+        Action.of(keys::REBALANCE_LOOP_ADVICE_CONFIG_TOPIC, &[Variant(Detail::ConfigTopicBehind)]),
     ],
 };
 

@@ -27,18 +27,12 @@ pub(super) const METADATA_CHANGED: Entry = Entry {
     ],
     remedies: &[
         Action.of(keys::METADATA_CHANGED_ADVICE_EXPECTED, &[]),
-        Remark.of(
-            keys::METADATA_CHANGED_ADVICE_NEW_PARTITIONS,
-            &[Not(&WORKER)],
-        ),
+        Remark.of(keys::METADATA_CHANGED_ADVICE_NEW_PARTITIONS, &[Not(&WORKER)]),
         Action.of(
             keys::METADATA_CHANGED_ADVICE_COOPERATIVE,
             &[JAVA, CLASSIC, Not(&WORKER), Not(&STREAMS)],
         ),
-        Action.of(
-            keys::METADATA_CHANGED_ADVICE_LIBRDKAFKA,
-            &[LIBRDKAFKA, CLASSIC],
-        ),
+        Action.of(keys::METADATA_CHANGED_ADVICE_LIBRDKAFKA, &[LIBRDKAFKA, CLASSIC]),
         Action.of(keys::METADATA_CHANGED_ADVICE_SARAMA, &[SARAMA]),
         Remark.of(keys::METADATA_CHANGED_ADVICE_KAFKA_GO, &[KAFKA_GO]),
     ],
@@ -130,24 +124,13 @@ pub(super) const OFFSET_OUT_OF_RANGE: Entry = Entry {
             )
             .resetting(ResetTo::Offset),
         Action.of(keys::ADVICE_OWN_OFFSETS, &[KEEPS_OFFSETS]),
-        Action.of(
-            keys::OFFSET_OUT_OF_RANGE_ADVICE_RETENTION,
-            &[Not(&Variant(Detail::Truncated))],
-        ),
-        Action.of(
-            keys::OFFSET_OUT_OF_RANGE_ADVICE_ELECTION,
-            &[KAFKA, Variant(Detail::Truncated)],
-        ),
+        Action.of(keys::OFFSET_OUT_OF_RANGE_ADVICE_RETENTION, &[Not(&Variant(Detail::Truncated))]),
+        Action.of(keys::OFFSET_OUT_OF_RANGE_ADVICE_ELECTION, &[KAFKA, Variant(Detail::Truncated)]),
         ResetMethod
-            .of(
-                keys::ADVICE_RESET_ON_KAAS,
-                &[KAAS, Not(&KEEPS_OFFSETS), Not(&WORKER)],
-            )
+            .of(keys::ADVICE_RESET_ON_KAAS, &[KAAS, Not(&KEEPS_OFFSETS), Not(&WORKER)])
             .resetting(ResetTo::File),
-        Precaution.of(
-            keys::ADVICE_RESET_SAVE,
-            &[UNKNOWN_SYSTEM, Not(&KEEPS_OFFSETS), Not(&WORKER)],
-        ),
+        Precaution
+            .of(keys::ADVICE_RESET_SAVE, &[UNKNOWN_SYSTEM, Not(&KEEPS_OFFSETS), Not(&WORKER)]),
     ],
 };
 
@@ -171,22 +154,13 @@ pub(super) const OFFSETS_DELETED: Entry = Entry {
     ],
     remedies: &[
         Action
-            .of(
-                keys::OFFSETS_EXPIRED_ADVICE_RESET,
-                &[KAFKA, Not(&KEEPS_OFFSETS)],
-            )
+            .of(keys::OFFSETS_EXPIRED_ADVICE_RESET, &[KAFKA, Not(&KEEPS_OFFSETS)])
             .resetting(ResetTo::Time),
         Action.of(keys::ADVICE_OWN_OFFSETS, &[KEEPS_OFFSETS]),
         Action
-            .of(
-                keys::OFFSETS_DELETED_ADVICE_KAAS,
-                &[KAAS, Not(&KEEPS_OFFSETS)],
-            )
+            .of(keys::OFFSETS_DELETED_ADVICE_KAAS, &[KAAS, Not(&KEEPS_OFFSETS)])
             .resetting(ResetTo::File),
-        Precaution.of(
-            keys::ADVICE_RESET_SAVE,
-            &[UNKNOWN_SYSTEM, Not(&KEEPS_OFFSETS)],
-        ),
+        Precaution.of(keys::ADVICE_RESET_SAVE, &[UNKNOWN_SYSTEM, Not(&KEEPS_OFFSETS)]),
         Action
             .of(keys::OFFSETS_DELETED_ADVICE_SOURCE, &[])
             .then(&[keys::OFFSETS_DELETED_ADVICE_PERMISSION]),
@@ -206,11 +180,7 @@ pub(super) const UNSTABLE_OFFSETS: Entry = Entry {
         ],
     ),
     confirmation: keys::UNSTABLE_OFFSETS_CONFIRMATION,
-    error_texts: &[
-        "UNSTABLE_OFFSET_COMMIT",
-        "UnstableOffsetCommitException",
-        "unstable offsets",
-    ],
+    error_texts: &["UNSTABLE_OFFSET_COMMIT", "UnstableOffsetCommitException", "unstable offsets"],
     remedies: &[
         Action.of(keys::UNSTABLE_OFFSETS_ADVICE_WAIT, &[]),
         Action
@@ -227,11 +197,7 @@ pub(super) const POISON_RECORD: Entry = Entry {
         None,
         Urgency::ActNow,
         Stage::Clients,
-        [
-            keys::POISON_RECORD_TITLE,
-            keys::POISON_RECORD_REPAIR,
-            keys::POISON_RECORD_EXPLANATION,
-        ],
+        [keys::POISON_RECORD_TITLE, keys::POISON_RECORD_REPAIR, keys::POISON_RECORD_EXPLANATION],
     ),
     confirmation: keys::POISON_RECORD_CONFIRMATION,
     error_texts: &[
@@ -244,72 +210,25 @@ pub(super) const POISON_RECORD: Entry = Entry {
     remedies: &[
         Action.of(keys::POISON_RECORD_ADVICE_CHECK, &[]).caution(),
         Action.of(keys::POISON_RECORD_ADVICE_HANDLER, &[Not(&UNREADABLE)]),
-        Action
-            .of(keys::POISON_RECORD_ADVICE_FORMAT, &[UNREADABLE])
-            .caution(),
-        Action
-            .of(keys::POISON_RECORD_ADVICE_JAVA, &[PLAIN_JAVA, UNREADABLE])
-            .skipping(),
-        Remark
-            .of(
-                keys::POISON_RECORD_ADVICE_SPRING,
-                &[SPRING, Not(&UNREADABLE)],
-            )
-            .skipping(),
-        Action
-            .of(
-                keys::POISON_RECORD_ADVICE_SPRING_FORMAT,
-                &[SPRING, UNREADABLE],
-            )
-            .skipping(),
-        Action
-            .of(
-                keys::POISON_RECORD_ADVICE_STREAMS,
-                &[STREAMS, Not(&UNREADABLE)],
-            )
-            .skipping(),
-        Action
-            .of(
-                keys::POISON_RECORD_ADVICE_STREAMS_FORMAT,
-                &[STREAMS, UNREADABLE],
-            )
-            .skipping(),
-        Remark
-            .of(keys::POISON_RECORD_ADVICE_STREAMS_DEAD_LETTER, &[STREAMS])
-            .skipping(),
-        Action
-            .of(keys::POISON_RECORD_ADVICE_TASK, &[TASK])
-            .skipping(),
-        Remark
-            .of(
-                keys::POISON_RECORD_ADVICE_SMALLRYE,
-                &[SMALLRYE, Not(&UNREADABLE)],
-            )
-            .skipping(),
-        Action
-            .of(
-                keys::POISON_RECORD_ADVICE_SMALLRYE_FORMAT,
-                &[SMALLRYE, UNREADABLE],
-            )
-            .skipping(),
-        Remark
-            .of(keys::POISON_RECORD_ADVICE_KAFKAJS, &[KAFKAJS])
-            .skipping(),
+        Action.of(keys::POISON_RECORD_ADVICE_FORMAT, &[UNREADABLE]).caution(),
+        Action.of(keys::POISON_RECORD_ADVICE_JAVA, &[PLAIN_JAVA, UNREADABLE]).skipping(),
+        Remark.of(keys::POISON_RECORD_ADVICE_SPRING, &[SPRING, Not(&UNREADABLE)]).skipping(),
+        Action.of(keys::POISON_RECORD_ADVICE_SPRING_FORMAT, &[SPRING, UNREADABLE]).skipping(),
+        Action.of(keys::POISON_RECORD_ADVICE_STREAMS, &[STREAMS, Not(&UNREADABLE)]).skipping(),
+        Action.of(keys::POISON_RECORD_ADVICE_STREAMS_FORMAT, &[STREAMS, UNREADABLE]).skipping(),
+        Remark.of(keys::POISON_RECORD_ADVICE_STREAMS_DEAD_LETTER, &[STREAMS]).skipping(),
+        Action.of(keys::POISON_RECORD_ADVICE_TASK, &[TASK]).skipping(),
+        Remark.of(keys::POISON_RECORD_ADVICE_SMALLRYE, &[SMALLRYE, Not(&UNREADABLE)]).skipping(),
+        Action.of(keys::POISON_RECORD_ADVICE_SMALLRYE_FORMAT, &[SMALLRYE, UNREADABLE]).skipping(),
+        Remark.of(keys::POISON_RECORD_ADVICE_KAFKAJS, &[KAFKAJS]).skipping(),
         Alternative
             .of(keys::POISON_RECORD_ADVICE_SKIP, &[KAFKA])
             .resetting(ResetTo::Offset)
             .skipping(),
         // A framework that keeps its own offsets skips a record by setting them.
-        Alternative
-            .of(keys::ADVICE_OWN_OFFSETS, &[KEEPS_OFFSETS])
-            .skipping(),
-        AlternativeReset
-            .of(keys::POISON_RECORD_ADVICE_SKIP, &[KAAS])
-            .skipping(),
-        ResetMethod
-            .of(keys::ADVICE_RESET_ON_KAAS, &[KAAS])
-            .resetting(ResetTo::File)
-            .skipping(),
+        Alternative.of(keys::ADVICE_OWN_OFFSETS, &[KEEPS_OFFSETS]).skipping(),
+        AlternativeReset.of(keys::POISON_RECORD_ADVICE_SKIP, &[KAAS]).skipping(),
+        ResetMethod.of(keys::ADVICE_RESET_ON_KAAS, &[KAAS]).resetting(ResetTo::File).skipping(),
     ],
 };
 
@@ -346,11 +265,7 @@ pub(super) const TOPIC_MISSING: Entry = Entry {
         None,
         Urgency::ActNow,
         Stage::Clients,
-        [
-            keys::TOPIC_MISSING_TITLE,
-            keys::TOPIC_MISSING_REPAIR,
-            keys::TOPIC_MISSING_EXPLANATION,
-        ],
+        [keys::TOPIC_MISSING_TITLE, keys::TOPIC_MISSING_REPAIR, keys::TOPIC_MISSING_EXPLANATION],
     ),
     confirmation: keys::TOPIC_MISSING_CONFIRMATION,
     error_texts: &[
@@ -394,10 +309,7 @@ pub(super) const PRODUCER_FENCED: Entry = Entry {
     ],
     remedies: &[
         Action
-            .of(
-                keys::PRODUCER_FENCED_ADVICE_UNIQUE,
-                &[Not(&STREAMS), Not(&WORKER)],
-            )
+            .of(keys::PRODUCER_FENCED_ADVICE_UNIQUE, &[Not(&STREAMS), Not(&WORKER)])
             .then(&[keys::PRODUCER_FENCED_ADVICE_CLOSE]),
         Remark.of(keys::PRODUCER_FENCED_ADVICE_SPRING, &[SPRING]),
         Action.of(keys::PRODUCER_FENCED_ADVICE_TIMEOUT, &[]),
@@ -412,19 +324,10 @@ pub(super) const RECORD_SKIPPED: Entry = Entry {
         None,
         Urgency::ActNow,
         Stage::Clients,
-        [
-            keys::RECORD_SKIPPED_TITLE,
-            keys::RECORD_SKIPPED_REPAIR,
-            keys::RECORD_SKIPPED_EXPLANATION,
-        ],
+        [keys::RECORD_SKIPPED_TITLE, keys::RECORD_SKIPPED_REPAIR, keys::RECORD_SKIPPED_EXPLANATION],
     ),
     confirmation: keys::RECORD_SKIPPED_CONFIRMATION,
-    error_texts: &[
-        "exhausted for",
-        "Records discarded",
-        "Skipping record due to",
-        "SRMSG18204",
-    ],
+    error_texts: &["exhausted for", "Records discarded", "Skipping record due to", "SRMSG18204"],
     remedies: &[
         Action.of(keys::RECORD_SKIPPED_ADVICE_STOP, &[]),
         Action.of(keys::RECORD_SKIPPED_ADVICE_CAUSE, &[]),

@@ -34,72 +34,31 @@ pub(super) const PROTOCOL_MISMATCH: Entry = Entry {
             keys::PROTOCOL_MISMATCH_ADVICE_JAVA,
             &[JAVA, CLASSIC, NoVariant, Not(&WORKER), Not(&STREAMS)],
         ),
-        Action.of(
-            keys::PROTOCOL_MISMATCH_ADVICE_LIBRDKAFKA,
-            &[LIBRDKAFKA, CLASSIC, NoVariant],
-        ),
-        Action.of(
-            keys::PROTOCOL_MISMATCH_ADVICE_KAFKAJS,
-            &[KAFKAJS, NoVariant],
-        ),
+        Action.of(keys::PROTOCOL_MISMATCH_ADVICE_LIBRDKAFKA, &[LIBRDKAFKA, CLASSIC, NoVariant]),
+        Action.of(keys::PROTOCOL_MISMATCH_ADVICE_KAFKAJS, &[KAFKAJS, NoVariant]),
         Action.of(
             keys::PROTOCOL_MISMATCH_ADVICE_OTHER,
-            &[
-                NoVariant,
-                Not(&JAVA),
-                Not(&LIBRDKAFKA),
-                Not(&KAFKAJS),
-                Not(&UNKNOWN_CLIENT),
-            ],
+            &[NoVariant, Not(&JAVA), Not(&LIBRDKAFKA), Not(&KAFKAJS), Not(&UNKNOWN_CLIENT)],
         ),
-        Action.of(
-            keys::PROTOCOL_MISMATCH_ADVICE_UNKNOWN,
-            &[UNKNOWN_CLIENT, NoVariant],
-        ),
+        Action.of(keys::PROTOCOL_MISMATCH_ADVICE_UNKNOWN, &[UNKNOWN_CLIENT, NoVariant]),
         Remark.of(keys::PROTOCOL_MISMATCH_ADVICE_SARAMA, &[SARAMA, NoVariant]),
-        Remark.of(
-            keys::PROTOCOL_MISMATCH_ADVICE_KAFKA_GO,
-            &[KAFKA_GO, NoVariant],
-        ),
-        Remark.of(
-            keys::PROTOCOL_MISMATCH_ADVICE_FRANZ_GO,
-            &[FRANZ_GO, NoVariant],
-        ),
-        Remark.of(
-            keys::PROTOCOL_MISMATCH_ADVICE_KAFKA_PYTHON,
-            &[KAFKA_PYTHON, NoVariant],
-        ),
-        Remark.of(
-            keys::PROTOCOL_MISMATCH_ADVICE_AIOKAFKA,
-            &[AIOKAFKA, NoVariant],
-        ),
+        Remark.of(keys::PROTOCOL_MISMATCH_ADVICE_KAFKA_GO, &[KAFKA_GO, NoVariant]),
+        Remark.of(keys::PROTOCOL_MISMATCH_ADVICE_FRANZ_GO, &[FRANZ_GO, NoVariant]),
+        Remark.of(keys::PROTOCOL_MISMATCH_ADVICE_KAFKA_PYTHON, &[KAFKA_PYTHON, NoVariant]),
+        Remark.of(keys::PROTOCOL_MISMATCH_ADVICE_AIOKAFKA, &[AIOKAFKA, NoVariant]),
         Action
-            .of(
-                keys::PROTOCOL_MISMATCH_ADVICE_STREAMS,
-                &[STREAMS, NoVariant],
-            )
+            .of(keys::PROTOCOL_MISMATCH_ADVICE_STREAMS, &[STREAMS, NoVariant])
             .resetting(ResetTo::NewGroup),
         Action
             .of(keys::PROTOCOL_MISMATCH_ADVICE_WORKER, &[WORKER, NoVariant])
             .resetting(ResetTo::NewGroup),
         Action
-            .of(
-                keys::PROTOCOL_MISMATCH_ADVICE_GROUP,
-                &[NoVariant, Not(&WORKER), Not(&STREAMS)],
-            )
+            .of(keys::PROTOCOL_MISMATCH_ADVICE_GROUP, &[NoVariant, Not(&WORKER), Not(&STREAMS)])
             .resetting(ResetTo::NewGroup),
-        Action.of(
-            keys::PROTOCOL_MISMATCH_ADVICE_ASSIGNOR,
-            &[Variant(Detail::UnsupportedAssignor)],
-        ),
+        Action.of(keys::PROTOCOL_MISMATCH_ADVICE_ASSIGNOR, &[Variant(Detail::UnsupportedAssignor)]),
         Remark.of(
             keys::PROTOCOL_MISMATCH_ADVICE_REMOTE,
-            &[
-                JAVA,
-                Variant(Detail::UnsupportedAssignor),
-                Not(&WORKER),
-                Not(&STREAMS),
-            ],
+            &[JAVA, Variant(Detail::UnsupportedAssignor), Not(&WORKER), Not(&STREAMS)],
         ),
         Remark.of(
             keys::PROTOCOL_MISMATCH_ADVICE_REMOTE,
@@ -125,10 +84,7 @@ pub(super) const PROTOCOL_MISMATCH: Entry = Entry {
             keys::PROTOCOL_MISMATCH_ADVICE_ASSIGN_CALL,
             &[LIBRDKAFKA, Variant(Detail::AssignCall)],
         ),
-        Action.of(
-            keys::PROTOCOL_MISMATCH_ADVICE_MIGRATION,
-            &[Variant(Detail::MigrationRefused)],
-        ),
+        Action.of(keys::PROTOCOL_MISMATCH_ADVICE_MIGRATION, &[Variant(Detail::MigrationRefused)]),
         Action
             .of(
                 keys::PROTOCOL_MISMATCH_ADVICE_MALFORMED,
@@ -148,11 +104,7 @@ pub(super) const NOT_AUTHORIZED: Entry = Entry {
         None,
         Urgency::ActNow,
         Stage::Clients,
-        [
-            keys::NOT_AUTHORIZED_TITLE,
-            keys::NOT_AUTHORIZED_REPAIR,
-            keys::NOT_AUTHORIZED_EXPLANATION,
-        ],
+        [keys::NOT_AUTHORIZED_TITLE, keys::NOT_AUTHORIZED_REPAIR, keys::NOT_AUTHORIZED_EXPLANATION],
     ),
     confirmation: keys::NOT_AUTHORIZED_CONFIRMATION,
     error_texts: &[
@@ -168,16 +120,10 @@ pub(super) const NOT_AUTHORIZED: Entry = Entry {
             .of(keys::NOT_AUTHORIZED_ADVICE_ACL, &[NoVariant])
             .then(&[keys::NOT_AUTHORIZED_ADVICE_GRANT]),
         Action
-            .of(
-                keys::NOT_AUTHORIZED_ADVICE_CHANGED,
-                &[Variant(Detail::HasWorked)],
-            )
+            .of(keys::NOT_AUTHORIZED_ADVICE_CHANGED, &[Variant(Detail::HasWorked)])
             .then(&[keys::NOT_AUTHORIZED_ADVICE_AUTHORIZER]),
         Action
-            .of(
-                keys::NOT_AUTHORIZED_ADVICE_TOPIC,
-                &[Variant(Detail::TopicAccess)],
-            )
+            .of(keys::NOT_AUTHORIZED_ADVICE_TOPIC, &[Variant(Detail::TopicAccess)])
             .then(&[keys::NOT_AUTHORIZED_ADVICE_GRANT_TOPIC]),
         Remark.of(keys::NOT_AUTHORIZED_ADVICE_KAAS, &[KAAS]),
         Remark.of(keys::NOT_AUTHORIZED_ADVICE_TASK, &[TASK]),
@@ -233,28 +179,15 @@ pub(super) const CONFLICTING_SETTINGS: Entry = Entry {
     ],
     remedies: &[
         Action.of(keys::CONFLICTING_SETTINGS_ADVICE_HEARTBEAT, &[NoVariant]),
-        Action.of(
-            keys::CONFLICTING_SETTINGS_ADVICE_CLASSIC,
-            &[Variant(Detail::ClassicSettings)],
-        ),
+        Action.of(keys::CONFLICTING_SETTINGS_ADVICE_CLASSIC, &[Variant(Detail::ClassicSettings)]),
         Remark.of(
             keys::CONFLICTING_SETTINGS_ADVICE_ASSIGNOR,
-            &[
-                Variant(Detail::ClassicSettings),
-                Not(&WORKER),
-                Not(&STREAMS),
-            ],
+            &[Variant(Detail::ClassicSettings), Not(&WORKER), Not(&STREAMS)],
         ),
         Action
-            .of(
-                keys::CONFLICTING_SETTINGS_ADVICE_POLL,
-                &[Variant(Detail::PollBelowSession)],
-            )
+            .of(keys::CONFLICTING_SETTINGS_ADVICE_POLL, &[Variant(Detail::PollBelowSession)])
             .naming_poll_interval(),
-        Action.of(
-            keys::CONFLICTING_SETTINGS_ADVICE_IGNORED,
-            &[Variant(Detail::IgnoredSetting)],
-        ),
+        Action.of(keys::CONFLICTING_SETTINGS_ADVICE_IGNORED, &[Variant(Detail::IgnoredSetting)]),
     ],
 };
 
@@ -264,11 +197,7 @@ pub(super) const GROUP_FULL: Entry = Entry {
         Some(System::Kafka),
         Urgency::ActNow,
         Stage::Clients,
-        [
-            keys::GROUP_FULL_TITLE,
-            keys::GROUP_FULL_REPAIR,
-            keys::GROUP_FULL_EXPLANATION,
-        ],
+        [keys::GROUP_FULL_TITLE, keys::GROUP_FULL_REPAIR, keys::GROUP_FULL_EXPLANATION],
     ),
     confirmation: keys::GROUP_FULL_CONFIRMATION,
     error_texts: &[
@@ -311,10 +240,7 @@ pub(super) const ASSIGNOR_FAILED: Entry = Entry {
         Action
             .of(keys::ASSIGNOR_FAILED_ADVICE_EXCEPTION, &[])
             .then(&[keys::ASSIGNOR_FAILED_ADVICE_MEMBER]),
-        Action.of(
-            keys::ASSIGNOR_FAILED_ADVICE_REPLACE,
-            &[CLASSIC, Not(&WORKER), Not(&STREAMS)],
-        ),
+        Action.of(keys::ASSIGNOR_FAILED_ADVICE_REPLACE, &[CLASSIC, Not(&WORKER), Not(&STREAMS)]),
         Action.of(keys::ASSIGNOR_FAILED_ADVICE_CONSUMER, &[CONSUMER]),
         Action.of(keys::ASSIGNOR_FAILED_ADVICE_STREAMS, &[STREAMS]),
     ],
@@ -352,11 +278,7 @@ pub(super) const MISSING_CODEC: Entry = Entry {
         None,
         Urgency::ActNow,
         Stage::Clients,
-        [
-            keys::MISSING_CODEC_TITLE,
-            keys::MISSING_CODEC_REPAIR,
-            keys::MISSING_CODEC_EXPLANATION,
-        ],
+        [keys::MISSING_CODEC_TITLE, keys::MISSING_CODEC_REPAIR, keys::MISSING_CODEC_EXPLANATION],
     ),
     confirmation: keys::MISSING_CODEC_CONFIRMATION,
     error_texts: &[
@@ -368,13 +290,7 @@ pub(super) const MISSING_CODEC: Entry = Entry {
     remedies: &[
         Action.of(
             keys::MISSING_CODEC_ADVICE_ANY,
-            &[
-                Not(&KAFKAJS),
-                Not(&KAFKA_PYTHON),
-                Not(&AIOKAFKA),
-                Not(&LIBRDKAFKA),
-                Not(&JAVA),
-            ],
+            &[Not(&KAFKAJS), Not(&KAFKA_PYTHON), Not(&AIOKAFKA), Not(&LIBRDKAFKA), Not(&JAVA)],
         ),
         Action.of(keys::MISSING_CODEC_ADVICE_KAFKAJS, &[KAFKAJS]),
         Action.of(keys::MISSING_CODEC_ADVICE_KAFKA_PYTHON, &[KAFKA_PYTHON]),
@@ -399,9 +315,7 @@ pub(super) const COMMIT_TOO_LARGE: Entry = Entry {
     confirmation: keys::COMMIT_TOO_LARGE_CONFIRMATION,
     error_texts: &["INVALID_COMMIT_OFFSET_SIZE", "OFFSET_METADATA_TOO_LARGE"],
     remedies: &[
-        Action
-            .of(keys::COMMIT_TOO_LARGE_ADVICE_SMALLER, &[])
-            .caution(),
+        Action.of(keys::COMMIT_TOO_LARGE_ADVICE_SMALLER, &[]).caution(),
         Alternative.of(keys::COMMIT_TOO_LARGE_ADVICE_LIMIT, &[]),
     ],
 };

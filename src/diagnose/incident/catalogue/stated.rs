@@ -88,10 +88,7 @@ pub(crate) const STATEMENTS: &[Statement] = &[
         confidence: Medium,
         ..states(Kind::ErroneousState, &REVOKED_PARTITION)
     },
-    Statement {
-        only_with: Some(Kind::StoreCall),
-        ..states(Kind::BareState, &REVOKED_PARTITION)
-    },
+    Statement { only_with: Some(Kind::StoreCall), ..states(Kind::BareState, &REVOKED_PARTITION) },
     Statement {
         passed: Some((&WRITTEN_AGAIN, Ending::FollowedBy(Kind::Published))),
         ..states(Kind::UnwrittenAssignment, &UNWRITTEN_ASSIGNMENT)
@@ -102,22 +99,13 @@ pub(crate) const STATEMENTS: &[Statement] = &[
         ..states(Kind::LostLease, &LOST_LEASE)
     },
     states(Kind::DeletedLease, &DELETED_LEASE),
-    Statement {
-        outlasts_cause: true,
-        ..states(Kind::DroppedOffsets, &DROPPED_OFFSETS)
-    },
-    Statement {
-        outlasts_cause: true,
-        ..states(Kind::DamagedMarker, &DAMAGED_MARKER)
-    },
+    Statement { outlasts_cause: true, ..states(Kind::DroppedOffsets, &DROPPED_OFFSETS) },
+    Statement { outlasts_cause: true, ..states(Kind::DamagedMarker, &DAMAGED_MARKER) },
     Statement {
         passed: Some((&HEARTBEAT_SERVER_REPLACED, Ending::NextController)),
         ..states(Kind::NoHeartbeatServer, &NO_HEARTBEAT_SERVER)
     },
-    Statement {
-        confidence: Medium,
-        ..states(Kind::UnpolledRebalance, &UNPOLLED_REBALANCE)
-    },
+    Statement { confidence: Medium, ..states(Kind::UnpolledRebalance, &UNPOLLED_REBALANCE) },
     Statement {
         handled_by: &[Signal::Seek, Signal::OffsetFound],
         ..states(Kind::NoResetPolicy, &NO_RESET_POLICY)
@@ -165,10 +153,7 @@ const LOCKED_STATE: Case = case(
 );
 
 const OLD_BROKERS: Case = Case {
-    heading: Some([
-        keys::STATED_OLD_BROKERS_TITLE,
-        keys::STATED_OLD_BROKERS_REPAIR,
-    ]),
+    heading: Some([keys::STATED_OLD_BROKERS_TITLE, keys::STATED_OLD_BROKERS_REPAIR]),
     ..case(
         Cause::ProtocolMismatch,
         keys::STATED_OLD_BROKERS,
@@ -199,10 +184,7 @@ const UNREADABLE_KEY: Case = case(
 );
 
 const FOREIGN_RESPONSE: Case = Case {
-    heading: Some([
-        keys::STATED_FOREIGN_RESPONSE_TITLE,
-        keys::BROKER_UNREACHABLE_REPAIR,
-    ]),
+    heading: Some([keys::STATED_FOREIGN_RESPONSE_TITLE, keys::BROKER_UNREACHABLE_REPAIR]),
     ..case(
         Cause::BrokerUnreachable,
         keys::STATED_FOREIGN_RESPONSE,
@@ -241,10 +223,7 @@ const REVOKED_PARTITION: Case = Case {
         keys::STATED_REVOKED_PARTITION,
         keys::EFFECT_COMMIT_FAILED,
         // The runbook has it in librdkafka's remedy.
-        &[
-            &[],
-            &[Action.of(keys::COMMIT_DURING_REBALANCE_ADVICE_STORE, &[])],
-        ],
+        &[&[], &[Action.of(keys::COMMIT_DURING_REBALANCE_ADVICE_STORE, &[])]],
     )
 };
 
@@ -269,10 +248,7 @@ const UNWRITTEN_ASSIGNMENT: Case = Case {
 };
 
 const LOST_LEASE: Case = Case {
-    heading: Some([
-        keys::STATED_LOST_LEASE_TITLE,
-        keys::STATED_LOST_LEASE_REPAIR,
-    ]),
+    heading: Some([keys::STATED_LOST_LEASE_TITLE, keys::STATED_LOST_LEASE_REPAIR]),
     entry: Some("kaas-no-current-controller"),
     ..case(
         Cause::CoordinatorUnavailable,
@@ -283,10 +259,7 @@ const LOST_LEASE: Case = Case {
 };
 
 const DELETED_LEASE: Case = Case {
-    heading: Some([
-        keys::STATED_DELETED_LEASE_TITLE,
-        keys::STATED_DELETED_LEASE_REPAIR,
-    ]),
+    heading: Some([keys::STATED_DELETED_LEASE_TITLE, keys::STATED_DELETED_LEASE_REPAIR]),
     entry: Some("assignment-went-back"),
     ..case(
         Cause::CoordinatorUnavailable,
@@ -306,10 +279,7 @@ const DELETED_LEASE: Case = Case {
 const DROPPED_OFFSETS: Case = Case {
     urgency: Urgency::ActSoon,
     stage: Stage::Offsets,
-    heading: Some([
-        keys::STATED_DROPPED_OFFSETS_TITLE,
-        keys::STATED_DROPPED_OFFSETS_REPAIR,
-    ]),
+    heading: Some([keys::STATED_DROPPED_OFFSETS_TITLE, keys::STATED_DROPPED_OFFSETS_REPAIR]),
     entry: Some("transactional-offsets-never-appear"),
     ..case(
         Cause::CoordinatorMoved,
@@ -327,10 +297,7 @@ const DROPPED_OFFSETS: Case = Case {
 
 const DAMAGED_MARKER: Case = Case {
     stage: Stage::Rest,
-    heading: Some([
-        keys::STATED_DAMAGED_MARKER_TITLE,
-        keys::STATED_DAMAGED_MARKER_REPAIR,
-    ]),
+    heading: Some([keys::STATED_DAMAGED_MARKER_TITLE, keys::STATED_DAMAGED_MARKER_REPAIR]),
     entry: Some("marker-set-aside"),
     ..case(
         Cause::UnstableOffsets,
@@ -396,20 +363,14 @@ const HEARTBEAT_SERVER_REPLACED: Case = Case {
 const UNPOLLED_REBALANCE: Case = Case {
     summary: keys::STATED_UNPOLLED_REBALANCE,
     // The runbook has it among the inferred cases.
-    remedies: &[
-        &[],
-        &[Action.of(keys::REBALANCE_TIMEOUT_ADVICE_UNSERVED, &[])],
-    ],
+    remedies: &[&[], &[Action.of(keys::REBALANCE_TIMEOUT_ADVICE_UNSERVED, &[])]],
     ..Case::UNSERVED_REBALANCE
 };
 
 const NO_RESET_POLICY: Case = Case {
     urgency: Urgency::ActNow,
     stage: Stage::Clients,
-    heading: Some([
-        keys::STATED_NO_RESET_POLICY_TITLE,
-        keys::STATED_NO_RESET_POLICY_REPAIR,
-    ]),
+    heading: Some([keys::STATED_NO_RESET_POLICY_TITLE, keys::STATED_NO_RESET_POLICY_REPAIR]),
     ..case(
         Cause::OffsetOutOfRange,
         keys::STATED_NO_RESET_POLICY,

@@ -46,11 +46,7 @@ impl<'e, 'a> Episode<'e, 'a> {
         })
     }
     pub(super) fn select(&self, signals: &[Signal]) -> Vec<Entry<'a>> {
-        self.entries
-            .iter()
-            .filter(|entry| signals.contains(&entry.signal()))
-            .copied()
-            .collect()
+        self.entries.iter().filter(|entry| signals.contains(&entry.signal())).copied().collect()
     }
 }
 
@@ -64,19 +60,15 @@ pub(super) fn continues(one: &Entry<'_>, next: &Entry<'_>, group: &Group<'_>) ->
             .is_some_and(|joined| joined.at + BRIEF_MS < next.at)
     };
     // A coordinator that cannot write still completes joins.
-    let cannot_write = [one, next]
-        .iter()
-        .all(|entry| matches!(entry.signal(), NotAvailable | WriteFailed));
+    let cannot_write =
+        [one, next].iter().all(|entry| matches!(entry.signal(), NotAvailable | WriteFailed));
     pause <= PAUSE_MS && (cannot_write || !has_rejoined())
 }
 
 /// A load is logged when it ends.
 pub(super) fn load_ms(entry: &Entry<'_>) -> i64 {
-    let ms = entry
-        .number(Field::Ms)
-        .filter(|_| entry.signal() == PartitionLoaded);
-    ms.and_then(|ms| u32::try_from(ms).ok())
-        .map_or(0, i64::from)
+    let ms = entry.number(Field::Ms).filter(|_| entry.signal() == PartitionLoaded);
+    ms.and_then(|ms| u32::try_from(ms).ok()).map_or(0, i64::from)
 }
 
 /// Whether a broker's line reports trouble for all groups of an offsets partition.

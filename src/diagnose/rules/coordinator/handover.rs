@@ -24,27 +24,16 @@ fn is_handover(
     cluster: &Cluster<'_>,
     emptiness: &BTreeMap<usize, bool>,
 ) -> bool {
-    let state = group.index.previous(
-        &[
-            Signal::Empty,
-            Signal::EpochBumped,
-            Signal::Added,
-            Signal::Joined,
-        ],
-        entry,
-    );
+    let state = group
+        .index
+        .previous(&[Signal::Empty, Signal::EpochBumped, Signal::Added, Signal::Joined], entry);
     let is_empty = entry.number(Field::Count) == Some(0)
-        || emptiness
-            .range(..entry.id)
-            .next_back()
-            .is_some_and(|(_, is_empty)| *is_empty)
+        || emptiness.range(..entry.id).next_back().is_some_and(|(_, is_empty)| *is_empty)
         || state.is_some_and(|state| {
             state.signal() == Signal::Empty || state.get(Field::Hash) == Some("0")
         });
-    let mut starts = cluster.index.within(
-        &[Signal::BrokerStarted],
-        entry.window(ELECTION_MS, ELECTION_MS),
-    );
+    let mut starts =
+        cluster.index.within(&[Signal::BrokerStarted], entry.window(ELECTION_MS, ELECTION_MS));
     let is_startup =
         entry.signal() == GroupLoaded && starts.any(|start| start.writer() == entry.writer());
     !is_empty && !is_startup
@@ -56,10 +45,7 @@ fn emptiness(group: &Group<'_>) -> BTreeMap<usize, bool> {
     let first = group.index.of(Signal::EpochBumped).first();
     let is_whole = first.is_some_and(|first| first.number(Field::Generation) <= Some(2));
     let mut members = BTreeSet::new();
-    let lines = group
-        .entries
-        .iter()
-        .filter(|line| is_whole && line.is_from_broker());
+    let lines = group.entries.iter().filter(|line| is_whole && line.is_from_broker());
     let states = lines.filter_map(|line| {
         let has_changed = match line.signal() {
             Signal::Added => members.insert(line.member),
@@ -76,9 +62,7 @@ fn changes_of_broker<'a>(group: &Group<'a>) -> Vec<Entry<'a>> {
     let mut known = BTreeMap::new();
     let from_clients = group.entries.iter().filter(|entry| !entry.is_from_broker());
     let changes = from_clients.filter(|entry| {
-        let previous = entry
-            .node()
-            .and_then(|node| known.insert(entry.event.writer(), node));
+        let previous = entry.node().and_then(|node| known.insert(entry.event.writer(), node));
         entry.signal() == CoordinatorFound && previous.is_some() && previous != entry.node()
     });
     changes.copied().collect()

@@ -13,9 +13,7 @@ impl<'a> Episode<'_, 'a> {
     pub(super) fn loading(&self) -> Option<Finding<'a>> {
         let measured = self.entries.iter().map(load_ms).max().unwrap_or(0);
         // Two quick loads in one episode are not one slow load.
-        let runs = self
-            .entries
-            .split(|entry| matches!(entry.signal(), Moved | CoordinatorFound));
+        let runs = self.entries.split(|entry| matches!(entry.signal(), Moved | CoordinatorFound));
         let waits = runs.map(|run| span(Index::new(run.iter().copied()).of(Loading)));
         let ms = waits.fold(measured, i64::max);
         let confidence = match ms {
@@ -27,13 +25,8 @@ impl<'a> Episode<'_, 'a> {
         };
         let evidence = self.select(&[Loading, PartitionLoaded]);
         Some(
-            Finding::new(
-                Cause::CoordinatorLoading,
-                confidence,
-                keys::LOADING,
-                evidence,
-            )
-            .lasting(ms.unsigned_abs()),
+            Finding::new(Cause::CoordinatorLoading, confidence, keys::LOADING, evidence)
+                .lasting(ms.unsigned_abs()),
         )
     }
 }

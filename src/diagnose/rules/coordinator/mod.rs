@@ -45,9 +45,7 @@ pub(super) fn apply<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
     entries.extend(handover::lines(group, cluster));
     entries.sort_by_key(|entry| entry.id);
     let mut brief = Vec::new();
-    let runs: Vec<_> = entries
-        .chunk_by(|one, next| continues(one, next, group))
-        .collect();
+    let runs: Vec<_> = entries.chunk_by(|one, next| continues(one, next, group)).collect();
     for entries in runs {
         let Some(episode) = Episode::new(entries, group) else {
             continue;
@@ -109,23 +107,14 @@ fn with_consequences<'a>(
     group: &Group<'a>,
 ) -> Finding<'a> {
     let is_evidence = |entry: &Entry<'_>| {
-        finding
-            .evidence
-            .binary_search_by_key(&entry.id, |line| line.id)
-            .is_ok()
+        finding.evidence.binary_search_by_key(&entry.id, |line| line.id).is_ok()
     };
-    finding.consequences = episode
-        .entries
-        .iter()
-        .filter(|entry| !is_evidence(entry))
-        .copied()
-        .collect();
+    finding.consequences =
+        episode.entries.iter().filter(|entry| !is_evidence(entry)).copied().collect();
     // kafkajs retries for a while before it reports the crash.
     let retries = episode.first.window(OUTAGE_MS, 0);
-    finding.consequences.extend(
-        group
-            .index
-            .within(&[Signal::BrokerUnreachable, Signal::Disconnected], retries),
-    );
+    finding
+        .consequences
+        .extend(group.index.within(&[Signal::BrokerUnreachable, Signal::Disconnected], retries));
     finding
 }

@@ -22,10 +22,7 @@ impl<'a> Episode<'_, 'a> {
             moves if moves.iter().all(|entry| entry.signal() == GroupLoaded) => (Medium, moves),
             moves => (High, moves),
         };
-        let target = evidence
-            .iter()
-            .find_map(|entry| entry.node())
-            .filter(|_| confidence == High);
+        let target = evidence.iter().find_map(|entry| entry.node()).filter(|_| confidence == High);
         let arrival = *evidence.first()?;
         if arrival.id != self.first.id {
             evidence.insert(0, self.first);
@@ -42,29 +39,23 @@ impl<'a> Episode<'_, 'a> {
             (None, Low) => keys::NOT_COORDINATOR_ALONE,
             (None, _) => keys::MOVED,
         };
-        let is_orderly = cluster.index.has_within(
-            &[Signal::BrokerStopping],
-            self.first.window(ELECTION_MS, BRIEF_MS),
-        );
+        let is_orderly = cluster
+            .index
+            .has_within(&[Signal::BrokerStopping], self.first.window(ELECTION_MS, BRIEF_MS));
         let shutdown = is_orderly.then_some(Detail::BrokerShutdown);
         let detail = shutdown.or(is_silent.then_some(Detail::Unreachable));
         let mut finding = Finding::new(Cause::CoordinatorMoved, confidence, summary, evidence);
         if target.is_none() && confidence == Low {
             finding.rivals = &[Cause::CoordinatorUnavailable];
         }
-        finding.summary = finding
-            .summary
-            .with("broker", target.unwrap_or(0).to_string());
+        finding.summary = finding.summary.with("broker", target.unwrap_or(0).to_string());
         let ms = arrival.at.abs_diff(self.first.at);
         Some(finding.detailed(detail).lasting(ms))
     }
 
     /// Whether the last coordinator that a consumer found did not work either.
     fn fails_after_move(&self) -> bool {
-        let since_move = self
-            .entries
-            .rsplit(|entry| MOVES.contains(&entry.signal()))
-            .next();
+        let since_move = self.entries.rsplit(|entry| MOVES.contains(&entry.signal())).next();
         let losses = Index::new(since_move.unwrap_or_default().iter().copied());
         losses.of(CoordinatorLost).len() >= LOSSES_MIN
             && span(losses.of(CoordinatorLost)) >= OUTAGE_MS

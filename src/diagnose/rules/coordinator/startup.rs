@@ -16,15 +16,12 @@ const JOIN_LOGGED_MS: i64 = SECOND;
 impl<'a> Episode<'_, 'a> {
     /// The first consumer of a new cluster waits while the offsets topic is created and loaded.
     pub(super) fn is_startup(&self, group: &Group<'a>) -> bool {
-        let has_lost_membership = group
-            .index
-            .has_within(&[Signal::UnknownMember], self.last.window(0, ELECTION_MS));
+        let has_lost_membership =
+            group.index.has_within(&[Signal::UnknownMember], self.last.window(0, ELECTION_MS));
         span(self.entries) < ELECTION_MS
             && span(self.index.of(Loading)) < BRIEF_MS
             && !self.index.has(MOVES)
-            && !self
-                .index
-                .has(&[Redirected, WriteFailed, PartitionLoaded, CoordinatorDown])
+            && !self.index.has(&[Redirected, WriteFailed, PartitionLoaded, CoordinatorDown])
             && group.index.previous(WORKING, &self.first).is_none()
             && group
                 .index
@@ -38,10 +35,9 @@ impl<'a> Episode<'_, 'a> {
         span(self.entries) < ELECTION_MS
             && !self.index.has(MOVES)
             && !self.index.has(&[Redirected])
-            && group.index.has_within(
-                &[Signal::Joining],
-                self.first.window(ELECTION_MS, JOIN_LOGGED_MS),
-            )
+            && group
+                .index
+                .has_within(&[Signal::Joining], self.first.window(ELECTION_MS, JOIN_LOGGED_MS))
             && group.index.previous(WORKING, &self.first).is_none()
     }
 
@@ -50,8 +46,6 @@ impl<'a> Episode<'_, 'a> {
         self.first.record_time.is_some()
             && cluster.end - self.first.at < BRIEF_MS
             && self.index.has(&[NotCoordinator])
-            && !self
-                .index
-                .has(&[NotAvailable, WriteFailed, CoordinatorDown])
+            && !self.index.has(&[NotAvailable, WriteFailed, CoordinatorDown])
     }
 }

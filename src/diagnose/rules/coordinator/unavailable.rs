@@ -37,10 +37,8 @@ impl<'a> Episode<'_, 'a> {
             return None;
         }
         // A coordinator that completes joins between the errors is up, but cannot write.
-        let is_up = group
-            .index
-            .next(&[Signal::Joined], &first)
-            .is_some_and(|joined| joined.id < last.id);
+        let is_up =
+            group.index.next(&[Signal::Joined], &first).is_some_and(|joined| joined.id < last.id);
         let cannot_write = is_up || self.index.has(&[WriteFailed]);
         let cannot_load = first.signal() == NotAvailable && is_partition_fault(&first);
         let (summary, detail) = match (cannot_load, cannot_write) {
@@ -66,9 +64,8 @@ impl<'a> Episode<'_, 'a> {
     /// FindCoordinator names the same broker again, which refuses again: nothing has moved.
     pub(super) fn refused_again(&self, group: &Group<'a>) -> Option<Finding<'a>> {
         let refusals = self.select(&[Redirected, NotCoordinator]);
-        let last = refusals
-            .last()
-            .filter(|_| !self.index.has(MOVES) && !self.may_be_first_join(group))?;
+        let last =
+            refusals.last().filter(|_| !self.index.has(MOVES) && !self.may_be_first_join(group))?;
         let found = group
             .index
             .previous(&[CoordinatorFound], last)
@@ -79,11 +76,7 @@ impl<'a> Episode<'_, 'a> {
                 .next(&[CoordinatorFound], last)
                 .is_some_and(|next| next.node() != found.node());
         let ms = span(self.entries);
-        let confidence = if ms >= ELECTION_MS {
-            Medium
-        } else {
-            (!is_over).then_some(Low)?
-        };
+        let confidence = if ms >= ELECTION_MS { Medium } else { (!is_over).then_some(Low)? };
         let finding = Finding::new(
             Cause::CoordinatorUnavailable,
             confidence,
@@ -91,11 +84,7 @@ impl<'a> Episode<'_, 'a> {
             refusals,
         )
         .rivalled_by(&[Cause::CoordinatorMoved]);
-        Some(
-            finding
-                .detailed(Detail::SameBrokerRefuses)
-                .lasting(ms.unsigned_abs()),
-        )
+        Some(finding.detailed(Detail::SameBrokerRefuses).lasting(ms.unsigned_abs()))
     }
 
     /// The consumer gave up its coordinator in this fault, and logged no failure until it found one much later.
@@ -116,9 +105,7 @@ impl<'a> Episode<'_, 'a> {
         let is_long = fault.cause == Cause::CoordinatorUnavailable
             && found.signal() == CoordinatorFound
             && found.at - self.last.at >= ABSENCE_MS
-            && !group
-                .index
-                .has_within(&[Signal::BrokerUnreachable], self.last.at..=found.at);
+            && !group.index.has_within(&[Signal::BrokerUnreachable], self.last.at..=found.at);
         is_long.then(|| {
             let evidence = [&fault.evidence[..], &[self.last, found]].concat();
             Finding::of_case(&Case::LONG_WITHOUT_COORDINATOR, High, evidence)
@@ -131,14 +118,9 @@ impl<'a> Episode<'_, 'a> {
         let refusals = self.select(&[Redirected, NotCoordinator]);
         let ms = span(&refusals);
         (ms >= REFUSING_MS && !self.index.has(MOVES)).then(|| {
-            Finding::new(
-                Cause::CoordinatorUnavailable,
-                Medium,
-                keys::KEEPS_REFUSING,
-                refusals,
-            )
-            .detailed(Some(Detail::SameBrokerRefuses))
-            .lasting(ms.unsigned_abs())
+            Finding::new(Cause::CoordinatorUnavailable, Medium, keys::KEEPS_REFUSING, refusals)
+                .detailed(Some(Detail::SameBrokerRefuses))
+                .lasting(ms.unsigned_abs())
         })
     }
 }

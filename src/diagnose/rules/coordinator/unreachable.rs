@@ -26,30 +26,19 @@ const FAILURES: &[Signal] = &[Signal::Transient, Signal::BrokerUnreachable];
 impl<'a> Episode<'_, 'a> {
     /// The consumer lost its coordinator, could not connect, and found the same broker again much later.
     pub(super) fn outage(&self, group: &Group<'a>) -> Option<Finding<'a>> {
-        let lost = *self
-            .index
-            .of(CoordinatorLost)
-            .first()
-            .filter(|_| !self.index.has(MOVES))?;
+        let lost = *self.index.of(CoordinatorLost).first().filter(|_| !self.index.has(MOVES))?;
         let found = group.index.next_of_consumer(&[CoordinatorFound], &lost)?;
         let ms = found.at - lost.at;
-        let mut refusals = group
-            .index
-            .within(&[Signal::BrokerUnreachable], lost.at..=found.at);
+        let mut refusals = group.index.within(&[Signal::BrokerUnreachable], lost.at..=found.at);
         let refusal = refusals.find(|line| line.node().is_some() && line.node() == lost.node())?;
         let is_loading_longer = span(self.index.of(Loading)) > ms;
         (ms >= OUTAGE_MS && !is_loading_longer && !self.index.has(&[NotAvailable, WriteFailed]))
             .then(|| {
                 let evidence = vec![lost, refusal, found];
-                Finding::new(
-                    Cause::CoordinatorUnavailable,
-                    High,
-                    keys::UNREACHABLE,
-                    evidence,
-                )
-                .rivalled_by(rivals::CONNECTION)
-                .detailed(Detail::Unreachable)
-                .lasting(ms.unsigned_abs())
+                Finding::new(Cause::CoordinatorUnavailable, High, keys::UNREACHABLE, evidence)
+                    .rivalled_by(rivals::CONNECTION)
+                    .detailed(Detail::Unreachable)
+                    .lasting(ms.unsigned_abs())
             })
     }
 
@@ -65,14 +54,10 @@ impl<'a> Episode<'_, 'a> {
         let was_connected = self.index.has(&[CoordinatorLost])
             || group.index.previous(WORKING, &self.first).is_some();
         // By default, these clients log that they lost a coordinator but not that they found one.
-        let has_timed_out = group.index.has_within(
-            &[HeartbeatTimeout],
-            self.first.at..=self.last.at + TIMEOUT_MS,
-        );
-        if matches!(
-            self.first.program,
-            Program::Librdkafka | Program::Kafkajs | Program::KafkaGo
-        ) && !group.index.has(&[CoordinatorFound])
+        let has_timed_out =
+            group.index.has_within(&[HeartbeatTimeout], self.first.at..=self.last.at + TIMEOUT_MS);
+        if matches!(self.first.program, Program::Librdkafka | Program::Kafkajs | Program::KafkaGo)
+            && !group.index.has(&[CoordinatorFound])
             && was_connected
             && !has_timed_out
             && !is_silent
@@ -86,38 +71,24 @@ impl<'a> Episode<'_, 'a> {
         // kafka-go logs this line also when no bootstrap broker answers.
         let has_found = self.first.program != Program::KafkaGo;
         if !was_connected && (!has_found || evidence.iter().all(is_loopback)) {
-            let finding = Finding::new(
-                Cause::BrokerUnreachable,
-                Medium,
-                keys::NO_CONNECTION,
-                evidence,
-            );
+            let finding =
+                Finding::new(Cause::BrokerUnreachable, Medium, keys::NO_CONNECTION, evidence);
             return Some(
                 finding
                     .detailed(has_found.then_some(Detail::LoopbackAddress))
                     .lasting(ms.unsigned_abs()),
             );
         }
-        let finding = Finding::new(
-            Cause::CoordinatorUnavailable,
-            Medium,
-            keys::UNREACHABLE,
-            evidence,
-        )
-        .rivalled_by(rivals::CONNECTION);
-        Some(
-            finding
-                .detailed(Detail::Unreachable)
-                .lasting(ms.unsigned_abs()),
-        )
+        let finding =
+            Finding::new(Cause::CoordinatorUnavailable, Medium, keys::UNREACHABLE, evidence)
+                .rivalled_by(rivals::CONNECTION);
+        Some(finding.detailed(Detail::Unreachable).lasting(ms.unsigned_abs()))
     }
 
     /// The requests that timed out while the consumer ran.
     fn unanswered_requests(&self, group: &Group<'a>) -> Option<Vec<Entry<'a>>> {
         let timeouts = Vec::from_iter(self.index.of(CoordinatorLost).iter().filter_map(|lost| {
-            let before = group
-                .index
-                .within(&[Signal::Transient], lost.window(AT_ONCE_MS, 0));
+            let before = group.index.within(&[Signal::Transient], lost.window(AT_ONCE_MS, 0));
             before.chain([*lost]).find(|line| {
                 line.kind() == Some(Kind::Unanswered) && line.is_about_consumer_of(lost)
             })

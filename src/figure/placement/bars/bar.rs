@@ -40,11 +40,8 @@ pub(super) struct Stretch {
 /// The bars of a run, the worst first. If there would be more than `most`, groups that differ only in their times share one.
 pub(super) fn of(track: &Track, action: &SoleAction, most: usize) -> Vec<Bar> {
     let histories = action.histories(&track.placement).into_iter();
-    let mut bars = Vec::from_iter(histories.map(|(history, groups)| Bar {
-        history,
-        groups,
-        is_worst: false,
-    }));
+    let mut bars =
+        Vec::from_iter(histories.map(|(history, groups)| Bar { history, groups, is_worst: false }));
     bars.sort_by_key(Bar::rank);
     if bars.len() <= most {
         return bars;
@@ -93,16 +90,14 @@ impl Bar {
 
     /// Counts the groups, and names the followed one if it is among them.
     pub fn name(&self, track: &Track, followed: Option<&str>) -> Message {
-        let mut ids = self
-            .groups
-            .iter()
-            .filter_map(|lanes| track.placement.groups.get(lanes.group));
+        let mut ids =
+            self.groups.iter().filter_map(|lanes| track.placement.groups.get(lanes.group));
         let named = ids.find(|id| self.groups.len() == 1 || Some(&***id) == followed);
         let count = u64_of(self.groups.len());
         let name = match named {
-            Some(id) => Message::new(keys::BARS_NAMED)
-                .with("group", shown(id))
-                .with("count", count - 1),
+            Some(id) => {
+                Message::new(keys::BARS_NAMED).with("group", shown(id)).with("count", count - 1)
+            }
             None => Message::new(keys::FIGURE_GROUP_COUNT).with("count", count),
         };
         match self.is_worst {
@@ -124,10 +119,7 @@ impl Bar {
                         .with("time", vec![length.clone()]),
                     length,
                 ],
-                None => vec![
-                    Message::new(keys::BARS_OPEN).with("state", vec![name.clone()]),
-                    name,
-                ],
+                None => vec![Message::new(keys::BARS_OPEN).with("state", vec![name.clone()]), name],
             };
             let stretch = Stretch {
                 time: one.start..one.end.unwrap_or(time.end),
@@ -142,27 +134,19 @@ impl Bar {
             }
         }
         first.extend(self.working(track, covered..time.end));
-        [first, second]
-            .into_iter()
-            .filter(|line| !line.is_empty())
-            .collect()
+        [first, second].into_iter().filter(|line| !line.is_empty()).collect()
     }
 
     /// A time without an interruption, before and after the move.
     fn working(&self, track: &Track, time: Range<Millis>) -> impl Iterator<Item = Stretch> {
-        let moved_at = self
-            .history
-            .moved_at
-            .unwrap_or(Millis::MAX)
-            .min(time.end)
-            .max(time.start);
+        let moved_at = self.history.moved_at.unwrap_or(Millis::MAX).min(time.end).max(time.start);
         let naming = |key: Key, lane: fn(&GroupLanes) -> usize| {
             let lanes = BTreeSet::from_iter(self.groups.iter().map(lane));
             let only = lanes.first().filter(|_| lanes.len() == 1)?;
-            Some(Message::new(key).with(
-                "broker",
-                track.broker_name(track.placement.brokers.get(*only)?),
-            ))
+            Some(
+                Message::new(key)
+                    .with("broker", track.broker_name(track.placement.brokers.get(*only)?)),
+            )
         };
         let before = match self.history.is_simulated {
             _ if self.is_affected() => naming(keys::BARS_ON, |lanes| lanes.first)
@@ -197,9 +181,7 @@ impl Bar {
                 labels: after.into_iter().flatten().collect(),
             },
         ];
-        stretches
-            .into_iter()
-            .filter(|stretch| !stretch.time.is_empty())
+        stretches.into_iter().filter(|stretch| !stretch.time.is_empty())
     }
 }
 

@@ -42,20 +42,14 @@ struct Row {
 
 impl Row {
     fn heading_width(&self) -> i32 {
-        self.name.width()
-            + self
-                .risk
-                .as_ref()
-                .map_or(0, |risk| LABEL_GAP + risk.width())
+        self.name.width() + self.risk.as_ref().map_or(0, |risk| LABEL_GAP + risk.width())
     }
 }
 
 /// `None` unless each run has exactly one action, and some group.
 pub(super) fn draw(frame: Frame, tracks: &[Track], followed: Option<&str>) -> Option<Chart> {
-    let actions: Vec<_> = tracks
-        .iter()
-        .map(|track| track.sole_action.as_ref())
-        .collect::<Option<_>>()?;
+    let actions: Vec<_> =
+        tracks.iter().map(|track| track.sole_action.as_ref()).collect::<Option<_>>()?;
     let action = *actions.first()?;
     if actions.iter().any(|other| other.at != action.at)
         || tracks.iter().any(|track| track.placement.groups.is_empty())
@@ -70,46 +64,27 @@ pub(super) fn draw(frame: Frame, tracks: &[Track], followed: Option<&str>) -> Op
         _ => BARS_MAX,
     };
     let bars = Vec::from_iter(
-        tracks
-            .iter()
-            .zip(&actions)
-            .map(|(track, action)| bar::of(track, action, most)),
+        tracks.iter().zip(&actions).map(|(track, action)| bar::of(track, action, most)),
     );
     let instants = instants(bars.iter().flatten());
-    let start = instants
-        .first()
-        .map_or(action.at, |first| action.at.min(*first));
+    let start = instants.first().map_or(action.at, |first| action.at.min(*first));
     let lead = (instants.last().map_or(0, |last| last - start) / LEAD_DIVISOR).max(LEAD_MS_MIN);
     let end = tracks.iter().map(|track| track.placement.end).max()?;
     let time = start.saturating_sub(lead)..end.max(start + 1);
 
     let is_narrow = frame.width < NARROW_WIDTH;
-    let name_room = if is_narrow {
-        frame.width - 2 * PADDING
-    } else {
-        frame.width / 4
-    };
+    let name_room = if is_narrow { frame.width - 2 * PADDING } else { frame.width / 4 };
     let mut runs = Vec::from_iter(tracks.iter().zip(&bars).map(|(track, bars)| {
         Vec::from_iter(bars.iter().map(|bar| {
             let name = Text::new(frame.say(bar.name(track, followed))).size(HEADING_SIZE);
-            let name = if bar.is_affected() {
-                name.bold()
-            } else {
-                name.dim()
-            };
+            let name = if bar.is_affected() { name.bold() } else { name.dim() };
             let risk = bar
                 .history
                 .can_lose_offsets
                 .then(|| Text::new(frame.say(keys::FIGURE_CAN_LOSE)).colour(Colour::ERROR));
-            let taken = risk
-                .as_ref()
-                .filter(|_| is_narrow)
-                .map_or(0, |risk| risk.width() + LABEL_GAP);
-            Row {
-                name: name.fit(name_room - taken),
-                risk,
-                lines: bar.lines(track, &time),
-            }
+            let taken =
+                risk.as_ref().filter(|_| is_narrow).map_or(0, |risk| risk.width() + LABEL_GAP);
+            Row { name: name.fit(name_room - taken), risk, lines: bar.lines(track, &time) }
         }))
     }));
     let heading_widths = runs.iter().flatten().map(Row::heading_width);
@@ -141,14 +116,7 @@ pub(super) fn draw(frame: Frame, tracks: &[Track], followed: Option<&str>) -> Op
     let mut y = LABEL_GAP + (whole.height - around - lines * pitch) / 2;
     let mut plots = Vec::new();
     for (title, rows) in titles.into_iter().zip(&runs) {
-        let part = draw_run(
-            frame,
-            &scale,
-            title,
-            rows,
-            (y, pitch, name_height),
-            &mut plots,
-        );
+        let part = draw_run(frame, &scale, title, rows, (y, pitch, name_height), &mut plots);
         y = part.area.bottom();
         figure.description += &part.description;
         figure.parts.push(part);
@@ -157,30 +125,15 @@ pub(super) fn draw(frame: Frame, tracks: &[Track], followed: Option<&str>) -> Op
     let label = Text::new(frame.say(action.label.clone()))
         .wrap(2 * scale.x(action.at).min(frame.width / 4), 1);
     let later = instants.iter().filter(|at| **at > action.at);
-    let later = later.map(|at| {
-        (
-            *at,
-            Text::new(format!("+{}", frame.say(told_time(at - action.at)))),
-        )
-    });
-    scale.draw_instants(
-        frame,
-        y,
-        [(action.at, label)].into_iter().chain(later),
-        &mut figure,
-    );
+    let later =
+        later.map(|at| (*at, Text::new(format!("+{}", frame.say(told_time(at - action.at))))));
+    scale.draw_instants(frame, y, [(action.at, label)].into_iter().chain(later), &mut figure);
     if !legend.is_empty() {
-        let room = Area::new(
-            scale.left,
-            y + AXIS_HEIGHT + 2,
-            scale.right - scale.left,
-            key::ROW_HEIGHT,
-        );
+        let room =
+            Area::new(scale.left, y + AXIS_HEIGHT + 2, scale.right - scale.left, key::ROW_HEIGHT);
         figure.parts.push(key::draw(&legend, room));
     }
-    figure
-        .parts
-        .extend(plots.iter().map(|plot| Figure::new(Subject::Track, *plot)));
+    figure.parts.extend(plots.iter().map(|plot| Figure::new(Subject::Track, *plot)));
     Some(Chart {
         labels: timeline::labels(&figure),
         fills: true,
@@ -193,22 +146,13 @@ pub(super) fn draw(frame: Frame, tracks: &[Track], followed: Option<&str>) -> Op
 
 fn title(frame: Frame, track: &Track) -> Option<String> {
     let preview = track.preview.map(|_| frame.say(keys::TIMELINE_PREVIEW));
-    track
-        .title
-        .iter()
-        .cloned()
-        .chain(preview)
-        .reduce(|run, preview| format!("{run}, {preview}"))
+    track.title.iter().cloned().chain(preview).reduce(|run, preview| format!("{run}, {preview}"))
 }
 
 /// The times at which a group moves, or an interruption begins or ends.
 fn instants<'b>(bars: impl Iterator<Item = &'b Bar>) -> BTreeSet<Millis> {
     let times = bars.flat_map(|bar| {
-        let edges = bar
-            .history
-            .interruptions
-            .iter()
-            .flat_map(|time| [Some(time.start), time.end]);
+        let edges = bar.history.interruptions.iter().flat_map(|time| [Some(time.start), time.end]);
         edges.chain([bar.history.moved_at])
     });
     times.flatten().collect()
@@ -226,26 +170,17 @@ fn draw_run(
     let (mut figure, mut y) = (Figure::default(), top);
     if let Some(title) = title {
         figure.description = format!("{title}. ");
-        let text = Text::new(title)
-            .size(HEADING_SIZE)
-            .bold()
-            .wrap(frame.width - 2 * PADDING, 1);
+        let text = Text::new(title).size(HEADING_SIZE).bold().wrap(frame.width - 2 * PADDING, 1);
         figure.add(text.at(PADDING, y + RUN_TITLE_HEIGHT / 2));
         y += RUN_TITLE_HEIGHT;
     }
     let (plot_top, gap) = (y, pitch / BAR_GAP_DIVISOR);
     for row in rows {
-        let middle = if name_height > 0 {
-            name_height / 2 + gap / 2
-        } else {
-            pitch / 2
-        };
+        let middle = if name_height > 0 { name_height / 2 + gap / 2 } else { pitch / 2 };
         figure.add(row.name.clone().at(PADDING, y + middle).class("bar-name"));
         if let Some(risk) = row.risk.clone() {
-            figure.add(
-                risk.at(PADDING + row.name.width() + LABEL_GAP, y + middle)
-                    .class("bar-risk"),
-            );
+            figure
+                .add(risk.at(PADDING + row.name.width() + LABEL_GAP, y + middle).class("bar-risk"));
         }
         y += name_height;
         for line in &row.lines {
@@ -260,24 +195,13 @@ fn draw_run(
             }
             y += pitch;
         }
-        let labels = row
-            .lines
-            .iter()
-            .flatten()
-            .filter_map(|stretch| stretch.labels.first());
+        let labels = row.lines.iter().flatten().filter_map(|stretch| stretch.labels.first());
         let labels = Vec::from_iter(
-            labels
-                .map(|label| frame.say(label.clone()))
-                .chain(row.risk.as_ref().map(Text::plain)),
+            labels.map(|label| frame.say(label.clone())).chain(row.risk.as_ref().map(Text::plain)),
         );
         figure.description += &format!("{}: {}. ", row.name.plain(), labels.join("; "));
     }
-    plots.push(Area::new(
-        scale.left,
-        plot_top,
-        scale.right - scale.left,
-        y - plot_top,
-    ));
+    plots.push(Area::new(scale.left, plot_top, scale.right - scale.left, y - plot_top));
     figure.area = Area::new(0, top, frame.width, y - top);
     figure
 }
@@ -286,14 +210,12 @@ fn paint(state: State, shape: Shape) -> Shape {
     match state {
         State::Working => shape.fill(Colour::SUNKEN).class("placed"),
         State::Moved => shape.fill(Colour::MOVE_SOFT).class("flow"),
-        State::Interrupted(Interruption::CannotCommit) => shape
-            .fill(Colour::WARNING_SOFT)
-            .stroke(Colour::WARNING_LINE, 1)
-            .class("outage"),
-        State::Interrupted(_) => Mark::Unconsumed
-            .paint(shape)
-            .opacity(HATCH_OPACITY)
-            .class("pause"),
+        State::Interrupted(Interruption::CannotCommit) => {
+            shape.fill(Colour::WARNING_SOFT).stroke(Colour::WARNING_LINE, 1).class("outage")
+        }
+        State::Interrupted(_) => {
+            Mark::Unconsumed.paint(shape).opacity(HATCH_OPACITY).class("pause")
+        }
     }
 }
 
@@ -301,13 +223,9 @@ fn paint(state: State, shape: Shape) -> Shape {
 fn label(frame: Frame, scale: &TimeScale, stretch: &Stretch) -> Option<(usize, Text)> {
     let (left, right) = scale.edges(&stretch.time);
     let is_harm = matches!(stretch.state, State::Interrupted(_));
-    let texts = stretch
-        .labels
-        .iter()
-        .map(|label| Text::new(frame.say(label.clone())).bold_if(is_harm));
-    texts
-        .enumerate()
-        .find(|(_, text)| text.width() + 2 * LABEL_PADDING <= right - left)
+    let texts =
+        stretch.labels.iter().map(|label| Text::new(frame.say(label.clone())).bold_if(is_harm));
+    texts.enumerate().find(|(_, text)| text.width() + 2 * LABEL_PADDING <= right - left)
 }
 
 /// The same label again after an interruption would read as a second move. A later stretch keeps its label only
@@ -339,12 +257,8 @@ fn draw_label(frame: Frame, scale: &TimeScale, stretch: &Stretch, y: i32, figure
         State::Interrupted(_) => (Colour::ERROR, Colour::ERROR_SOFT, "pause-time"),
     };
     let ((left, right), width) = (scale.edges(&stretch.time), text.width() + 2 * LABEL_PADDING);
-    let plate = Area::new(
-        left.midpoint(right) - width / 2,
-        y - LINE_HEIGHT / 2,
-        width,
-        LINE_HEIGHT,
-    );
+    let plate =
+        Area::new(left.midpoint(right) - width / 2, y - LINE_HEIGHT / 2, width, LINE_HEIGHT);
     figure.add(Shape::rect(plate, LABEL_RADIUS).fill(ground));
     figure.add(text.colour(ink).at(plate.x + LABEL_PADDING, y).class(class));
 }
@@ -356,19 +270,14 @@ fn legend<'s>(
     stretches: impl Iterator<Item = &'s Stretch>,
 ) -> Vec<Entry> {
     let unnamed =
-        stretches.filter_map(
-            |stretch| match (stretch.state, label(frame, scale, stretch)) {
-                (State::Interrupted(kind), None | Some((1.., _))) => Some(kind),
-                _ => None,
-            },
-        );
+        stretches.filter_map(|stretch| match (stretch.state, label(frame, scale, stretch)) {
+            (State::Interrupted(kind), None | Some((1.., _))) => Some(kind),
+            _ => None,
+        });
     let entry = |kind| {
         Entry::swatch(Text::new(frame.say(bar::name_of(kind))), move |shape| {
             paint(State::Interrupted(kind), shape)
         })
     };
-    BTreeSet::from_iter(unnamed)
-        .into_iter()
-        .map(entry)
-        .collect()
+    BTreeSet::from_iter(unnamed).into_iter().map(entry).collect()
 }

@@ -45,9 +45,7 @@ pub fn check(
     }
     for element in &drawing.elements {
         let (label, ink) = (text(element), attribute(element, "fill"));
-        if run
-            .phase()
-            .is_some_and(|phase| phase.kind == PhaseKind::Sweep)
+        if run.phase().is_some_and(|phase| phase.kind == PhaseKind::Sweep)
             && judge.reader.is(SWEPT, &label)
         {
             judge.check(Rule::SweepStandsOutInItsPhase, ink == ACCENT, ink);
@@ -60,11 +58,7 @@ pub fn check(
     if trails > 0 {
         let moved = scene.groups.iter().filter(|group| group.moved);
         let ways = BTreeSet::from_iter(moved.map(|group| (&group.moved_from, &group.coordinator)));
-        judge.check(
-            Rule::EveryMoveHasATrailIfOneHas,
-            trails == ways.len(),
-            (trails, &ways),
-        );
+        judge.check(Rule::EveryMoveHasATrailIfOneHas, trails == ways.len(), (trails, &ways));
     }
     let curves = Vec::from_iter(drawing.of_class("trail").map(curve));
     for (index, one) in curves.iter().enumerate() {
@@ -76,10 +70,7 @@ pub fn check(
         .groups
         .iter()
         .any(|group| group.swept_from.is_some() && group.swept_from == group.moved_from);
-    if run
-        .phase()
-        .map_or(has_swept, |phase| phase.kind == PhaseKind::Sweep)
-    {
+    if run.phase().map_or(has_swept, |phase| phase.kind == PhaseKind::Sweep) {
         let is_shown = judge.reader.count(&[SWEPT], texts) > 0;
         judge.check(Rule::SweepIsDrawn, is_shown, texts);
     }
@@ -140,11 +131,7 @@ fn check_memory(judge: &Judge, run: &Run, broker: &str, is_running: bool, texts:
     let (reader, details) = (&judge.reader, (broker, texts));
     let notes = reader.all(MEMORY, texts);
     if is_running {
-        judge.check(
-            Rule::RunningKaasBrokerShowsItsMemory,
-            notes.len() == 1,
-            details,
-        );
+        judge.check(Rule::RunningKaasBrokerShowsItsMemory, notes.len() == 1, details);
     }
     for [_, _, resident] in notes {
         let (resident, memory) = (number(resident), kaas.resident(broker));
@@ -158,11 +145,7 @@ fn check_memory(judge: &Judge, run: &Run, broker: &str, is_running: bool, texts:
             details,
         );
         if run.imminent(PhaseKind::Sweep).is_none() {
-            judge.check(
-                Rule::MemoryIsThatOfTheBroker,
-                resident == memory.len(),
-                details,
-            );
+            judge.check(Rule::MemoryIsThatOfTheBroker, resident == memory.len(), details);
         }
     }
 }

@@ -43,20 +43,11 @@ const ROOMS: [(i32, i32, bool); 13] = [
 ];
 
 /// No text is cut at this width.
-const WIDE: Frame = Frame {
-    width: 16_000,
-    height: 0,
-    locale: Locale::English,
-};
+const WIDE: Frame = Frame { width: 16_000, height: 0, locale: Locale::English };
 
 #[test]
 fn no_frame_of_a_generated_sequence_contradicts_the_simulation() {
-    let phrases = [
-        cards::PHRASES,
-        phases::PHRASES,
-        route::PHRASES,
-        texts::PHRASES,
-    ];
+    let phrases = [cards::PHRASES, phases::PHRASES, route::PHRASES, texts::PHRASES];
     let mut judge = Judge::new(&phrases.concat());
     let mut check_seed = |seed| {
         let mut earlier: Vec<(Run, Truth)> = Vec::new();

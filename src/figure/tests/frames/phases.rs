@@ -16,22 +16,12 @@ const RESUME: Phrase = "{text}onsumers resume";
 const MOVED: Phrase = "{text}: {n} moved";
 const NONE_MOVED: Phrase = "{text}: none moved";
 const LOADS_VERSION: Phrase = "Brokers load v{n}";
-pub const PHRASES: &[Phrase] = &[
-    FILE_LOADED,
-    LOADS_OFFSETS,
-    RESUME,
-    MOVED,
-    NONE_MOVED,
-    LOADS_VERSION,
-];
+pub const PHRASES: &[Phrase] =
+    &[FILE_LOADED, LOADS_OFFSETS, RESUME, MOVED, NONE_MOVED, LOADS_VERSION];
 
 pub fn check(judge: &Judge, session: &Session, run: &Run, totals: &Totals, drawing: &Drawing) {
     let (reader, texts) = (&judge.reader, &drawing.texts);
-    let has_gained = |id| {
-        run.scene()
-            .broker(id)
-            .is_some_and(|broker| broker.gained > 0)
-    };
+    let has_gained = |id| run.scene().broker(id).is_some_and(|broker| broker.gained > 0);
     let mut loads = reader.all(FILE_LOADED, texts).into_iter();
     let load = loads.find(|[_, _, broker]| has_gained(broker));
     let phases = session.phases().iter().enumerate();

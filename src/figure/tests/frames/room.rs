@@ -33,48 +33,29 @@ pub fn check(
     check_bounds(judge, figure, drawing, size);
     let names = scene.groups.iter().map(|group| &group.id);
     let brokers = run.before().cluster().all_brokers();
-    let mut names = names
-        .chain(&brokers)
-        .chain(scene.brokers.iter().map(|broker| &broker.id));
+    let mut names = names.chain(&brokers).chain(scene.brokers.iter().map(|broker| &broker.id));
     if names.all(|id| id.len() <= ORDINARY_NAME) {
-        let sentences = drawing
-            .elements
-            .iter()
-            .filter(|element| text(element).contains(' '));
+        let sentences = drawing.elements.iter().filter(|element| text(element).contains(' '));
         for sentence in sentences {
             let spans = sentence.children.iter().rev().skip(1);
-            let breaks_word = spans
-                .into_iter()
-                .any(|line| line.text.ends_with(|c: char| c.is_ascii_graphic()));
+            let breaks_word =
+                spans.into_iter().any(|line| line.text.ends_with(|c: char| c.is_ascii_graphic()));
             let is_whole = !breaks_word && !text(sentence).contains('…');
             judge.check(Rule::SentenceIsWhole, is_whole, (size, lines(sentence)));
         }
     }
     check_forms(judge, drawing, size);
-    let card_of = |index| {
-        figure
-            .parts
-            .iter()
-            .find(|part| part.subject == Subject::Broker(index))
-    };
+    let card_of = |index| figure.parts.iter().find(|part| part.subject == Subject::Broker(index));
     for (index, broker) in scene.brokers.iter().enumerate() {
         if broker.gained + broker.lost > 0 {
-            judge.check(
-                Rule::ChangedBrokerHasACard,
-                card_of(index).is_some(),
-                (size, &broker.id),
-            );
+            judge.check(Rule::ChangedBrokerHasACard, card_of(index).is_some(), (size, &broker.id));
         }
         let Some(card) = card_of(index) else {
             continue;
         };
         if card.area.height >= ROOMY_CARD {
             let (drawn, wanted) = (groups_of(card).len(), state.count_on(&broker.id));
-            judge.check(
-                Rule::EveryGroupIsWithinReach,
-                drawn == wanted,
-                (size, &broker.id, drawn),
-            );
+            judge.check(Rule::EveryGroupIsWithinReach, drawn == wanted, (size, &broker.id, drawn));
         }
         let drawing = Drawing::of(card);
         check_bounds(judge, card, &drawing, size);
@@ -85,11 +66,7 @@ pub fn check(
         let broker = super::route::broker_at(figure, scene, arrow);
         let is_running =
             broker.is_some_and(|broker| state.running.contains(&broker.id) && broker.gained > 0);
-        judge.check(
-            Rule::FindCoordinatorLeadsToTheNewCoordinator,
-            is_running,
-            size,
-        );
+        judge.check(Rule::FindCoordinatorLeadsToTheNewCoordinator, is_running, size);
     }
 }
 
@@ -102,30 +79,19 @@ fn check_bounds(judge: &Judge, figure: &Figure, drawing: &Drawing, size: (i32, i
             || area.right() > outer.right() + 1
             || area.bottom() > outer.bottom()
     };
-    let parts = figure
-        .parts
-        .iter()
-        .map(|part| (part.description.clone(), part.area));
+    let parts = figure.parts.iter().map(|part| (part.description.clone(), part.area));
     let mut all = drawing.elements.iter().flat_map(lines).chain(parts);
     let outside = all.find(|(_, area)| is_outside(area));
-    judge.check(
-        Rule::NothingLeavesItsFigureOrCard,
-        outside.is_none(),
-        (size, outer, outside),
-    );
+    judge.check(Rule::NothingLeavesItsFigureOrCard, outside.is_none(), (size, outer, outside));
 }
 
 fn check_forms(judge: &Judge, drawing: &Drawing, size: (i32, i32)) {
     let form = |text: &String| {
-        ["from ", "来自 ", "← #", "← "]
-            .into_iter()
-            .find(|prefix| text.starts_with(prefix))
+        ["from ", "来自 ", "← #", "← "].into_iter().find(|prefix| text.starts_with(prefix))
     };
     let origins = BTreeSet::from_iter(drawing.texts.iter().filter_map(form));
-    let slots = drawing
-        .texts
-        .iter()
-        .filter(|text| text.starts_with("slot ") && !text.contains(" mod "));
+    let slots =
+        drawing.texts.iter().filter(|text| text.starts_with("slot ") && !text.contains(" mod "));
     let slots = BTreeSet::from_iter(slots.map(|text| text.contains(':')));
     if origins.len() + slots.len() > 0 {
         let is_one = origins.len() <= 1 && slots.len() <= 1;
@@ -140,11 +106,7 @@ fn check_rows(judge: &Judge, run: &Run, card: &Figure, drawing: &Drawing, size: 
             continue;
         };
         let (group, drawing) = (&run.scene().groups[index], Drawing::of(row));
-        let name = drawing
-            .elements
-            .iter()
-            .find(|element| element.tag == "text")
-            .unwrap();
+        let name = drawing.elements.iter().find(|element| element.tag == "text").unwrap();
         let whole = Element {
             text: shown(&group.id),
             attributes: vec![("font-size", "13".to_owned())],
@@ -152,17 +114,9 @@ fn check_rows(judge: &Judge, run: &Run, card: &Figure, drawing: &Drawing, size: 
         };
         let width = lines(&whole).first().map_or(0, |(_, area)| area.width);
         if whole.text.is_ascii() && width + 16 <= row.area.width {
-            judge.check(
-                Rule::NameThatFitsIsWhole,
-                name.text == whole.text,
-                (size, &name.text),
-            );
+            judge.check(Rule::NameThatFitsIsWhole, name.text == whole.text, (size, &name.text));
         }
-        if let Some(from) = group
-            .moved_from
-            .as_ref()
-            .filter(|id| id.len() <= ORDINARY_NAME)
-        {
+        if let Some(from) = group.moved_from.as_ref().filter(|id| id.len() <= ORDINARY_NAME) {
             let above = headings
                 .iter()
                 .rfind(|heading| lines(heading)[0].1.y < row.area.y)
@@ -173,11 +127,7 @@ fn check_rows(judge: &Judge, run: &Run, card: &Figure, drawing: &Drawing, size: 
                     || text.contains("两个")
             };
             let is_said = above.iter().chain(&drawing.texts).any(says);
-            judge.check(
-                Rule::MovedGroupHasItsOrigin,
-                is_said,
-                (size, &group.id, above),
-            );
+            judge.check(Rule::MovedGroupHasItsOrigin, is_said, (size, &group.id, above));
         }
     }
 }
@@ -187,15 +137,8 @@ pub fn check_counts(judge: &Judge, scene: &Scene, figure: &Figure) {
     if scene.brokers.len() <= 6 && scene.groups.len() <= 60 {
         return;
     }
-    for card in figure
-        .parts
-        .iter()
-        .filter(|part| matches!(part.subject, Subject::Broker(_)))
-    {
-        let bare_card = Figure {
-            parts: Vec::new(),
-            ..card.clone()
-        };
+    for card in figure.parts.iter().filter(|part| matches!(part.subject, Subject::Broker(_))) {
+        let bare_card = Figure { parts: Vec::new(), ..card.clone() };
         let texts = Drawing::of(&bare_card).texts;
         let phrases = texts.iter().flat_map(|text| text.split(", "));
         let counts = phrases.filter(|text| {

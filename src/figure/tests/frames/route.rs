@@ -21,15 +21,8 @@ const DECISIONS: [Phrase; 5] = [
     "{id} leads it",
     "{id}, its preferred leader, leads it again",
 ];
-pub const PHRASES: &[Phrase] = &[
-    DEAD,
-    ALIVE,
-    PIN_CHANGED,
-    FALLBACK,
-    DECISIONS[2],
-    DECISIONS[3],
-    DECISIONS[4],
-];
+pub const PHRASES: &[Phrase] =
+    &[DEAD, ALIVE, PIN_CHANGED, FALLBACK, DECISIONS[2], DECISIONS[3], DECISIONS[4]];
 
 /// The broker above or below whose card an arrow ends.
 pub fn broker_at<'s>(
@@ -67,20 +60,9 @@ pub fn check(
 
     let count = |word: &str| texts.iter().filter(|text| *text == word).count();
     let stopped = run.scene().brokers.len() - state.running.len();
-    judge.check(
-        Rule::RunningBrokerIsNotCalledDead,
-        count("not alive") <= stopped,
-        texts,
-    );
-    let in_file = drawing
-        .of_class("entry")
-        .filter(|entry| entry.text == "alive")
-        .count();
-    judge.check(
-        Rule::OnlyTheAssignmentSaysAlive,
-        count("alive") == in_file,
-        texts,
-    );
+    judge.check(Rule::RunningBrokerIsNotCalledDead, count("not alive") <= stopped, texts);
+    let in_file = drawing.of_class("entry").filter(|entry| entry.text == "alive").count();
+    judge.check(Rule::OnlyTheAssignmentSaysAlive, count("alive") == in_file, texts);
     if drawing.count("entry") > 0 {
         let titles = ["assignment.json", "Pins", "Broker set", "Alive set"].map(count);
         judge.check(
@@ -98,10 +80,7 @@ pub fn check(
         judge.check(Rule::ScaleOutChangesNoPin, !blames_pin, texts);
     }
 
-    let fallback = reader
-        .all(FALLBACK, texts)
-        .pop()
-        .map(|[_, _, broker]| broker);
+    let fallback = reader.all(FALLBACK, texts).pop().map(|[_, _, broker]| broker);
     if let Some((arrow, broker)) = drawing.of_class("route-fallback").next().zip(fallback) {
         let brokers = &run.scene().brokers;
         let mut alive_set = drawing.of_class("entry").skip(brokers.len()).zip(brokers);
@@ -124,9 +103,7 @@ pub fn check(
     let Some((_, Some(coordinator))) = traced else {
         return;
     };
-    let decisions = DECISIONS
-        .iter()
-        .flat_map(|phrase| reader.all(phrase, texts));
+    let decisions = DECISIONS.iter().flat_map(|phrase| reader.all(phrase, texts));
     for broker in decisions.map(|[broker]| broker).chain(fallback) {
         judge.check(
             Rule::WordsNameTheCoordinator,
@@ -134,10 +111,7 @@ pub fn check(
             texts,
         );
     }
-    let arrow = drawing
-        .of_class("route-end")
-        .chain(drawing.of_class("route-pin"))
-        .next();
+    let arrow = drawing.of_class("route-end").chain(drawing.of_class("route-pin")).next();
     let end = arrow.and_then(|arrow| broker_at(figure, run.scene(), arrow));
     judge.check(
         Rule::RouteEndsAtTheCoordinator,

@@ -10,19 +10,12 @@ use crate::phrases::Phrase;
 /// A text that is cut is no phrase any more, so these words identify arithmetic.
 const OPERATORS: [&str; 3] = ["hashes to", "哈希为", " mod "];
 /// The forms of arithmetic. Each must be found by its operator.
-pub const PHRASES: &[Phrase] = &[
-    "The group id hashes to {n}",
-    "组 ID 的哈希为 {n}",
-    "hash mod {n} = {n}",
-];
+pub const PHRASES: &[Phrase] =
+    &["The group id hashes to {n}", "组 ID 的哈希为 {n}", "hash mod {n} = {n}"];
 
 pub fn check_figure(judge: &Judge, drawing: &Drawing) {
     let (found, width) = (collisions(drawing), drawing.area.width);
-    judge.check(
-        Rule::NoTextOverlapsOrLeavesTheFigure,
-        found.is_empty(),
-        (width, found),
-    );
+    judge.check(Rule::NoTextOverlapsOrLeavesTheFigure, found.is_empty(), (width, found));
     for text in &drawing.texts {
         judge.check(Rule::NoFigureHasInternalText, !is_internal(text), text);
         if OPERATORS.iter().any(|operator| text.contains(operator)) {
@@ -41,7 +34,5 @@ pub fn check_skipped_actions(judge: &Judge, run: &Run) {
 }
 
 pub fn is_internal(text: &str) -> bool {
-    ["{", "figure-", "phase-", "flavor", "Some("]
-        .iter()
-        .any(|part| text.contains(part))
+    ["{", "figure-", "phase-", "flavor", "Some("].iter().any(|part| text.contains(part))
 }

@@ -70,17 +70,10 @@ fn no_figure_of_a_group_is_cut_or_contradicts_the_simulation() {
 fn consumers_stand_in_the_order_of_their_partitions() {
     let session = after(&example(), [add_consumers(GROUP, 1)]);
     let ownership = Ownership::of(session.primary().playback(), GROUP);
-    let figure = drawn(
-        &session,
-        &ownership,
-        frame(STAGES[0], Locale::English),
-        false,
-    );
+    let figure = drawn(&session, &ownership, frame(STAGES[0], Locale::English), false);
     let all = figure.parts.iter().map(|part| &part.description);
-    let mut owners = Vec::from_iter(
-        all.clone()
-            .filter_map(|description| Some(description.split_once(": ")?.1)),
-    );
+    let mut owners =
+        Vec::from_iter(all.clone().filter_map(|description| Some(description.split_once(": ")?.1)));
     owners.retain(|owner| owner.starts_with(GROUP));
     owners.dedup();
     let cards = all.filter_map(|description| Some(description.split_once(", reading")?.0));
@@ -91,10 +84,8 @@ fn consumers_stand_in_the_order_of_their_partitions() {
 #[test]
 fn a_generation_that_drops_is_explained() {
     for (systems, coordinator) in [(Systems::Kaas, "kaas-1"), (Systems::Kafka, "kaas-0")] {
-        let session = after(
-            &shown(&example(), systems),
-            [add_consumers(GROUP, 1), kill(coordinator)],
-        );
+        let session =
+            after(&shown(&example(), systems), [add_consumers(GROUP, 1), kill(coordinator)]);
         let ownership = Ownership::of(session.primary().playback(), GROUP);
         for size in [STAGES[0], STAGES[5], SLIDES[0]] {
             let figure = drawn(&session, &ownership, frame(size, Locale::English), false);
@@ -111,24 +102,13 @@ fn a_generation_that_drops_is_explained() {
 #[test]
 fn only_a_consumer_that_has_crashed_is_called_so() {
     let close = Command::Stop { leaves: None };
-    let edits = [
-        consumer("billing-1", Command::Crash),
-        consumer("billing-2", close),
-    ];
+    let edits = [consumer("billing-1", Command::Crash), consumer("billing-2", close)];
     let session = after(&example(), edits);
     let ownership = Ownership::of(session.primary().playback(), GROUP);
-    let figure = drawn(
-        &session,
-        &ownership,
-        frame(STAGES[0], Locale::English),
-        false,
-    );
+    let figure = drawn(&session, &ownership, frame(STAGES[0], Locale::English), false);
     for card in ["billing-1, crashed", "billing-2, not running"] {
         assert!(
-            figure
-                .parts
-                .iter()
-                .any(|part| part.description.starts_with(card)),
+            figure.parts.iter().any(|part| part.description.starts_with(card)),
             "{card}: {:?}",
             Vec::from_iter(figure.parts.iter().map(|part| &part.description))
         );
@@ -142,17 +122,9 @@ fn an_expiring_session_brings_out_the_transition_that_it_causes() {
     let timer = phases.find(|phase| phase.kind == orrery_session::PhaseKind::Timer);
     session.seek_position(timer.unwrap().position());
     let ownership = Ownership::of(session.primary().playback(), GROUP);
-    let figure = drawn(
-        &session,
-        &ownership,
-        frame(STAGES[1], Locale::English),
-        false,
-    );
+    let figure = drawn(&session, &ownership, frame(STAGES[1], Locale::English), false);
     let texts = crate::drawing::Drawing::of(&figure).texts.join(" ");
-    assert!(
-        texts.contains("session timeout") && !texts.contains("0.0 s"),
-        "{texts}"
-    );
+    assert!(texts.contains("session timeout") && !texts.contains("0.0 s"), "{texts}");
 }
 
 /// The session at the start of each action of a seed, with the actions so far.
@@ -184,10 +156,7 @@ pub fn sessions(seed: u64) -> Vec<(String, Session)> {
     }
     let (mut session, actions) = match seed {
         0 => (example(), vec![0, 1, 4]),
-        _ => (
-            after(&open(&file.to_string()), []),
-            Vec::from_iter((0..3).map(|_| random.below(6))),
-        ),
+        _ => (after(&open(&file.to_string()), []), Vec::from_iter((0..3).map(|_| random.below(6)))),
     };
     let (mut name, mut all) = (format!("{flavor} {protocol}"), Vec::new());
     for action in actions {
@@ -213,11 +182,7 @@ pub fn sessions(seed: u64) -> Vec<(String, Session)> {
 }
 
 fn frame((width, height): (i32, i32), locale: Locale) -> Frame {
-    Frame {
-        width,
-        height,
-        locale,
-    }
+    Frame { width, height, locale }
 }
 
 pub fn drawn(session: &Session, ownership: &Ownership, frame: Frame, is_slide: bool) -> Figure {
@@ -247,32 +212,19 @@ fn check(
     let locale = [Locale::English, Locale::Chinese][turn % 2];
     for size in sizes {
         let frame = frame(*size, locale);
-        let options = RecordOptions {
-            frame,
-            now: session.now(),
-            title: None,
-            parts: None,
-        };
+        let options = RecordOptions { frame, now: session.now(), title: None, parts: None };
         let figure = drawn(session, ownership, frame, SLIDES.contains(size));
         for (kind, figure) in [
             ("group", figure),
             ("records", records::draw(ownership, options)),
-            (
-                "offsets",
-                offsets::draw(frame, session.primary(), GROUP, None),
-            ),
+            ("offsets", offsets::draw(frame, session.primary(), GROUP, None)),
         ] {
             judge.place = format!("{place}, {kind} in {frame:?}");
             rules::check_layout(judge, &figure, frame);
         }
     }
     judge.place = place.to_owned();
-    let figure = drawn(
-        session,
-        ownership,
-        frame((1800, 850), Locale::English),
-        true,
-    );
+    let figure = drawn(session, ownership, frame((1800, 850), Locale::English), true);
     rules::check_partitions(judge, session, ownership, &figure);
     rules::check_requests(judge, session, &figure);
     rules::check_state(judge, session, &figure);

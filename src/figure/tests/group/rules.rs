@@ -59,9 +59,7 @@ pub fn check_layout(judge: &Judge, figure: &Figure, frame: Frame) {
     // A lone ellipsis stands for a run of records, and a member id ends in a UUID.
     let others = drawing.elements.iter();
     let others = others.filter(|element| !has(element, "class", "member-id"));
-    let cut = others
-        .map(text)
-        .find(|label| label.contains('…') && label != "…");
+    let cut = others.map(text).find(|label| label.contains('…') && label != "…");
     judge.check(Rule::NoTextIsCut, cut.is_none(), cut);
 }
 
@@ -69,9 +67,7 @@ pub fn check_layout(judge: &Judge, figure: &Figure, frame: Frame) {
 fn highlighted(title: &str, figure: &Figure) -> Option<Vec<String>> {
     let is_state = |name: &str| STATES.split(' ').any(|state| state == name);
     let elements = Drawing::of(figure).elements;
-    let bold = elements
-        .iter()
-        .filter(|element| has(element, "font-weight", ""));
+    let bold = elements.iter().filter(|element| has(element, "font-weight", ""));
     is_state(title).then(|| bold.map(text).filter(|label| is_state(label)).collect())
 }
 
@@ -107,27 +103,17 @@ pub fn check_partitions(judge: &Judge, session: &Session, history: &Ownership, f
         let owns = |consumer: &&&orrery_model::client::Consumer| {
             consumer.consumed().any(|owned| owned.partition == number)
         };
-        let owners = Vec::from_iter(
-            consumers
-                .iter()
-                .filter(owns)
-                .map(|consumer| &**consumer.id()),
-        );
+        let owners = Vec::from_iter(consumers.iter().filter(owns).map(|consumer| &**consumer.id()));
         let drawing = Drawing::of(part);
         let says = |wanted: &str| {
             let mut names = drawing.texts.iter().flat_map(|label| label.split(" + "));
             names.any(|name| name.split(" →").next() == Some(wanted))
         };
-        let rows = history
-            .rows
-            .iter()
-            .filter(|row| row.partition.partition == number);
+        let rows = history.rows.iter().filter(|row| row.partition.partition == number);
         let goes_on = rows.clone().any(|row| {
             let mut intervals = history.intervals(row).into_iter();
             let next = intervals.find(|interval| session.now() + 1 < interval.end);
-            next.map_or(row.is_waiting(), |next| {
-                next.consumption == Consumption::Unconsumed
-            })
+            next.map_or(row.is_waiting(), |next| next.consumption == Consumption::Unconsumed)
         });
         if owners.is_empty() && goes_on {
             let is_timed = drawing.texts.iter().any(|label| label.ends_with(" s"));
@@ -167,16 +153,10 @@ pub fn check_partitions(judge: &Judge, session: &Session, history: &Ownership, f
         judge.check(rule, unconsumed >= count, (unconsumed, count));
     }
     let texts = Drawing::of(figure).texts;
-    let running = Vec::from_iter(
-        consumers
-            .iter()
-            .filter(|consumer| consumer.consumed().count() > 0),
-    );
+    let running =
+        Vec::from_iter(consumers.iter().filter(|consumer| consumer.consumed().count() > 0));
     for id in running.iter().map(|consumer| consumer.member_id()) {
-        let holders = running
-            .iter()
-            .filter(|consumer| consumer.member_id() == id)
-            .count();
+        let holders = running.iter().filter(|consumer| consumer.member_id() == id).count();
         if holders > 1 && !id.is_empty() {
             let drawn = texts.iter().filter(|label| label.contains(&**id)).count();
             judge.check(Rule::SharedMemberIdIsDrawn, drawn == holders, id);
@@ -185,10 +165,7 @@ pub fn check_partitions(judge: &Judge, session: &Session, history: &Ownership, f
 }
 
 pub fn check_requests(judge: &Judge, session: &Session, figure: &Figure) {
-    let (cluster, drawing) = (
-        session.primary().simulation().cluster(),
-        Drawing::of(figure),
-    );
+    let (cluster, drawing) = (session.primary().simulation().cluster(), Drawing::of(figure));
     let requests = Vec::from_iter(drawing.of_class("request").map(text));
     let is_dead = |id: &str| {
         let id = Arc::from(id);
@@ -205,17 +182,11 @@ pub fn check_requests(judge: &Judge, session: &Session, figure: &Figure) {
     }
     let group = cluster.resident_group(GROUP);
     let members = group.iter().flat_map(|group| group.members());
-    let held = members
-        .filter(|member| member.pending_request.is_some())
-        .count();
+    let held = members.filter(|member| member.pending_request.is_some()).count();
     // A request is not drawn before its own phase.
     if held > 0 && session.primary().imminent(PhaseKind::Request).is_none() {
         let is_named =
             |label: &String| label.starts_with("JoinGroup") || label.starts_with("SyncGroup");
-        judge.check(
-            Rule::HeldRequestIsDrawn,
-            requests.iter().any(is_named),
-            &requests,
-        );
+        judge.check(Rule::HeldRequestIsDrawn, requests.iter().any(is_named), &requests);
     }
 }

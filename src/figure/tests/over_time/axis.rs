@@ -38,10 +38,7 @@ pub fn extents(drawing: &Drawing, class: &str) -> Vec<Edges> {
             Some((_, rest)) => rest.split('v').next(),
             None => piece.rsplit(' ').nth(1),
         };
-        (
-            number(piece.split(' ').next().unwrap()),
-            number(end.unwrap()),
-        )
+        (number(piece.split(' ').next().unwrap()), number(end.unwrap()))
     };
     let of_shape = |shape: &Element| match attribute(shape, "d") {
         "" => {
@@ -60,9 +57,8 @@ impl Axis {
         let ticks = Vec::from_iter(chart.of_class("tick").map(|tick| {
             let (x, ms) = (number(attribute(tick, "x")), clock(tick));
             let passed = breaks.iter().filter(|((_, right), _)| *right <= x);
-            passed.fold((x, ms), |(x, ms), ((left, right), length)| {
-                (x - (right - left), ms - length)
-            })
+            passed
+                .fold((x, ms), |(x, ms), ((left, right), length)| (x - (right - left), ms - length))
         }));
         judge.check(Rule::AxisHasTwoTicks, ticks.len() > 1, &chart.texts);
         let [(x1, ms1), .., (x2, ms2)] = ticks[..] else {
@@ -71,28 +67,17 @@ impl Axis {
         let pixels_per_ms = (x2 - x1) / (ms2 - ms1);
         let origin = x1 - ms1 * pixels_per_ms;
         let is_linear = |(x, ms): &(f64, f64)| (origin + ms * pixels_per_ms - x).abs() <= 1.0;
-        judge.check(
-            Rule::TicksAreProportionalToTime,
-            ticks.iter().all(is_linear),
-            &ticks,
-        );
+        judge.check(Rule::TicksAreProportionalToTime, ticks.iter().all(is_linear), &ticks);
         let tolerance = 1.5 + f64::from(chart.area.width) / (x2 - x1);
-        Some(Self {
-            origin,
-            pixels_per_ms,
-            breaks,
-            tolerance,
-        })
+        Some(Self { origin, pixels_per_ms, breaks, tolerance })
     }
 
     /// A time that is left out is at the end of its break.
     fn x(&self, at: u64) -> f64 {
         let x = self.origin + at as f64 * self.pixels_per_ms;
-        self.breaks.iter().fold(x, |x, ((left, right), ms)| {
-            match x > left + self.tolerance {
-                true => (x - ms * self.pixels_per_ms).max(*left) + right - left,
-                false => x,
-            }
+        self.breaks.iter().fold(x, |x, ((left, right), ms)| match x > left + self.tolerance {
+            true => (x - ms * self.pixels_per_ms).max(*left) + right - left,
+            false => x,
         })
     }
 
@@ -117,11 +102,7 @@ impl Axis {
         }
         for ((left, right), _) in self.breaks.iter().filter(|_| !times.is_empty()) {
             let is_apart = |(from, to): &Edges| to <= left || right < from;
-            judge.check(
-                Rule::BreakHidesNoHarm,
-                expected.iter().all(is_apart),
-                (left, times),
-            );
+            judge.check(Rule::BreakHidesNoHarm, expected.iter().all(is_apart), (left, times));
         }
     }
 

@@ -19,10 +19,8 @@ pub fn check_playhead(judge: &Judge, session: &Session, chart: &Drawing) {
     let axis =
         (chart.count("break") == 0 && session.end() >= 1_000).then(|| Axis::read(judge, chart));
     let axis = axis.flatten();
-    let is_right = |x: &f64| {
-        axis.iter()
-            .all(|axis| (axis.edges(&(now..now)).0 - x).abs() <= axis.tolerance)
-    };
+    let is_right =
+        |x: &f64| axis.iter().all(|axis| (axis.edges(&(now..now)).0 - x).abs() <= axis.tolerance);
     let holds = xs.len() == session.runs().len() && xs.iter().all(is_right);
     judge.check(Rule::PlayheadIsOnTheChart, holds, (now, xs));
 }
@@ -40,28 +38,18 @@ pub fn check_measures(judge: &Judge, session: &Session, truth: &Truth) {
         let mut rows = answer.costs.rows.iter().chain(&answer.costs.hidden_rows);
         Some(&rows.find(|row| row.metric == metric)?.values[0])
     };
-    for (class, metric) in [
-        ("outage-time", Metric::LongestOutage),
-        ("pause-time", Metric::LongestPause),
-    ] {
-        let label = chart
-            .of_class(class)
-            .find(|label| label.text.contains(char::is_numeric));
+    for (class, metric) in
+        [("outage-time", Metric::LongestOutage), ("pause-time", Metric::LongestPause)]
+    {
+        let label = chart.of_class(class).find(|label| label.text.contains(char::is_numeric));
         if let Some((label, cost)) = label.zip(cost(metric)) {
             let (label, cost) = (&label.text, format!(" {}", cost.text.text()));
-            judge.check(
-                Rule::ChartAndAnswerHaveOneValue,
-                label.contains(&cost),
-                (label, cost),
-            );
+            judge.check(Rule::ChartAndAnswerHaveOneValue, label.contains(&cost), (label, cost));
         }
     }
     let is_served = truth.0.last().unwrap().unserved() == 0;
     let dark = periods(run, truth, |state| state.running.is_empty());
-    for time in dark
-        .iter()
-        .filter(|time| is_served && time.end >= stretch.start)
-    {
+    for time in dark.iter().filter(|time| is_served && time.end >= stretch.start) {
         let (said, outage) = (answer.conclusion.text(), cost(Metric::LongestOutage));
         let is_whole = outage.and_then(|outage| outage.number) >= Some(time.end - time.start);
         judge.check(

@@ -29,11 +29,7 @@ const RARE_SEEDS: [u64; 3] = [64, 69, 74];
 const LONG_LEGEND_SEED: u64 = 7;
 
 /// No text is cut at this width.
-const WIDE: Frame = Frame {
-    width: 6000,
-    height: 900,
-    locale: Locale::English,
-};
+const WIDE: Frame = Frame { width: 6000, height: 900, locale: Locale::English };
 
 /// The stage in windows of 1280x720, 1440x900 and 1920x1080, at its lowest, and on a phone.
 const STAGES: [(i32, i32); 5] = [(900, 620), (1024, 776), (1504, 956), (900, 290), (366, 0)];
@@ -61,13 +57,7 @@ fn no_chart_of_a_generated_sequence_contradicts_the_simulation() {
     check_comparison(&mut judge, LONG_LEGEND_SEED);
     every_seed(8, |seed, _| {
         for (name, session) in all_down(seed) {
-            check_session(
-                &mut judge,
-                seed,
-                &name,
-                &session,
-                &[Truth::of(session.primary())],
-            );
+            check_session(&mut judge, seed, &name, &session, &[Truth::of(session.primary())]);
         }
     });
     let two_harms = begin(&after(&example(), [Edit::AddBroker(None)]), kill("kaas-1"));
@@ -85,10 +75,7 @@ fn no_chart_of_a_generated_sequence_contradicts_the_simulation() {
 /// The session at each edit, while all brokers stop in some order, and start in another.
 fn all_down(seed: u64) -> Vec<(String, Session)> {
     let mut random = Random::new(seed);
-    let mut session = shown(
-        &example(),
-        [Systems::Kaas, Systems::Kafka][seed as usize % 2],
-    );
+    let mut session = shown(&example(), [Systems::Kaas, Systems::Kafka][seed as usize % 2]);
     let (mut name, mut all) = (String::from("all down"), Vec::new());
     for edit in [random.one_of(&[Edit::Kill, Edit::Stop]), Edit::Start] {
         let (first, step) = (random.below(3), 1 + random.below(2));
@@ -106,11 +93,7 @@ fn all_down(seed: u64) -> Vec<(String, Session)> {
 fn stages(first: u64) -> impl Iterator<Item = Frame> {
     (first as usize..).take(STAGES.len()).map(|index| {
         let (width, height) = STAGES[index % STAGES.len()];
-        Frame {
-            width,
-            height,
-            locale: [Locale::English, Locale::Chinese][index % 2],
-        }
+        Frame { width, height, locale: [Locale::English, Locale::Chinese][index % 2] }
     })
 }
 
@@ -126,15 +109,9 @@ fn check_comparison(judge: &mut Judge, seed: u64) {
     ];
     judge.place = format!("SEED={seed} {systems:?}, {edits:?}");
     let groups = add_groups("billing search", NewGroups::Consumers(2));
-    let session = after(
-        &shown(&after(&Session::empty().unwrap(), [groups]), systems),
-        edits,
-    );
+    let session = after(&shown(&after(&Session::empty().unwrap(), [groups]), systems), edits);
     let mut runs = session.runs().to_vec();
-    let others = session
-        .protocol_variations(Some("billing"))
-        .into_iter()
-        .skip(1);
+    let others = session.protocol_variations(Some("billing")).into_iter().skip(1);
     let others = others
         .filter(|_| systems != Systems::Both)
         .map(|variation| session.vary(variation).unwrap().finish().unwrap());
@@ -144,11 +121,7 @@ fn check_comparison(judge: &mut Judge, seed: u64) {
         lengths::check_placement(judge, &session, &runs, &truths, frame);
         lengths::check_ownership(judge, &runs, frame);
     }
-    let beside_the_group = Frame {
-        width: 1024,
-        height: 340,
-        ..WIDE
-    };
+    let beside_the_group = Frame { width: 1024, height: 340, ..WIDE };
     lengths::check_ownership(judge, &runs[..1], beside_the_group);
 }
 
@@ -175,11 +148,7 @@ fn check_session(judge: &mut Judge, seed: u64, name: &str, session: &Session, tr
 
 fn check_texts(judge: &Judge, drawing: &Drawing) {
     let (found, width) = (collisions(drawing), drawing.area.width);
-    judge.check(
-        Rule::NoTextOverlapsOrLeavesTheFigure,
-        found.is_empty(),
-        (width, found),
-    );
+    judge.check(Rule::NoTextOverlapsOrLeavesTheFigure, found.is_empty(), (width, found));
     for text in &drawing.texts {
         judge.check(Rule::NoFigureHasInternalText, !is_internal(text), text);
     }

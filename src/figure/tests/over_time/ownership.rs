@@ -26,11 +26,7 @@ pub fn check(judge: &Judge, run: &Run, texts: &[String]) {
     let has = |phrase| judge.reader.count(&[phrase], texts) > 0;
     let total = judge.reader.all(TOTAL, texts).pop();
     judge.check(Rule::TotalSaysWhatItCovers, total.is_some(), texts);
-    judge.check(
-        Rule::PeakLagIsLabelled,
-        has(PEAK_LAG) != has(RISING_LAG),
-        texts,
-    );
+    judge.check(Rule::PeakLagIsLabelled, has(PEAK_LAG) != has(RISING_LAG), texts);
     if matches!(total, Some([_, "0", _])) && run.unconsumed_partitions(GROUP) > 0 {
         judge.check(Rule::InstantGapIsExplained, has(INSTANT_GAP), texts);
     }

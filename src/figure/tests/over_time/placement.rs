@@ -21,22 +21,12 @@ const OPEN: Phrase = "{text}, and {n} group{text} still cannot commit.";
 pub const PHRASES: &[Phrase] = &[MOVES, OUTAGE, OPEN];
 
 pub fn check(judge: &Judge, session: &Session, totals: &[Totals], frame: Frame) {
-    let low = Frame {
-        height: 290,
-        ..frame
-    };
-    let Chart {
-        figure: chart,
-        scale,
-        ..
-    } = &chart_of(session, session.runs(), low);
+    let low = Frame { height: 290, ..frame };
+    let Chart { figure: chart, scale, .. } = &chart_of(session, session.runs(), low);
     check_playhead(judge, session, scale);
     check_texts(judge, &Drawing::of(chart));
 
-    let high = Frame {
-        height: 2000,
-        ..WIDE
-    };
+    let high = Frame { height: 2000, ..WIDE };
     let chart = drawn(session, high);
     check_clearance(judge, &Drawing::of(&chart));
     super::clock::check_playhead(judge, session, &Drawing::of(&chart));
@@ -49,11 +39,7 @@ pub fn check(judge: &Judge, session: &Session, totals: &[Totals], frame: Frame) 
 pub fn check_quiet(judge: &Judge, session: &Session) {
     let texts = Drawing::of(&drawn(session, WIDE)).texts;
     let run = session.primary();
-    let names = run
-        .placement()
-        .brokers
-        .iter()
-        .map(|id| crate::truth::broker_name(run, id));
+    let names = run.placement().brokers.iter().map(|id| crate::truth::broker_name(run, id));
     let is_quiet = texts.iter().skip(1).cloned().eq(names);
     judge.check(Rule::OnlyNamesBeforeTheFirstAction, is_quiet, &texts);
 }
@@ -71,20 +57,14 @@ fn check_playhead(judge: &Judge, session: &Session, scale: &TimeScale) {
 
 fn check_clearance(judge: &Judge, chart: &Drawing) {
     let labels = Vec::from_iter(chart.elements.iter().flat_map(lines));
-    for piece in chart
-        .of_class("playhead")
-        .flat_map(|line| attribute(line, "d").split('M').skip(1))
+    for piece in chart.of_class("playhead").flat_map(|line| attribute(line, "d").split('M').skip(1))
     {
         let numbers = Vec::from_iter(piece.split([' ', 'V']).map(|value| value.parse().unwrap()));
         let [x, top, bottom]: [i32; 3] = numbers.try_into().unwrap();
         let cut = labels.iter().find(|(_, area)| {
             (area.x..area.right()).contains(&x) && top < area.bottom() + 4 && area.y - 4 < bottom
         });
-        judge.check(
-            Rule::PlayheadKeepsClearOfLabels,
-            cut.is_none(),
-            (piece, cut),
-        );
+        judge.check(Rule::PlayheadKeepsClearOfLabels, cut.is_none(), (piece, cut));
     }
 }
 

@@ -39,43 +39,26 @@ pub fn built_in() -> Vec<(String, Session)> {
 
 pub fn history(name: &str, session: Session, view: &Step, actions: usize) -> History {
     let mut view = view.clone();
-    view.compare
-        .extend(session.runs().get(1).map(|run| Comparison {
-            flavor: Some(run.flavor()),
-            ..Comparison::default()
-        }));
-    History {
-        name: name.to_owned(),
-        session,
-        view,
-        actions,
-    }
+    view.compare.extend(
+        session
+            .runs()
+            .get(1)
+            .map(|run| Comparison { flavor: Some(run.flavor()), ..Comparison::default() }),
+    );
+    History { name: name.to_owned(), session, view, actions }
 }
 
 /// The view that compares a session with a branch.
 pub fn beside(session: &Session, branch: &Session) -> Step {
-    Step {
-        compare: vec![session.comparison_with(branch).unwrap()],
-        ..Step::default()
-    }
+    Step { compare: vec![session.comparison_with(branch).unwrap()], ..Step::default() }
 }
 
 /// The divisor over the alive brokers and the sweep of owned groups, each beside kaas' rules.
 pub fn faulty_rules() -> [History; 2] {
-    let real = Comparison {
-        rules: Some([].into()),
-        ..Comparison::default()
-    };
-    let view = Step {
-        compare: vec![real],
-        ..Step::default()
-    };
+    let real = Comparison { rules: Some([].into()), ..Comparison::default() };
+    let view = Step { compare: vec![real], ..Step::default() };
     let divisor = [kill("kaas-1"), rule("listedBrokers", "alive-only")];
-    let sweep = [
-        kill("kaas-1"),
-        Edit::Start("kaas-1".into()),
-        rule("sweep", "owned"),
-    ];
+    let sweep = [kill("kaas-1"), Edit::Start("kaas-1".into()), rule("sweep", "owned")];
     [
         history("divisor", after(&example(), divisor), &view, 1),
         history("sweep", after(&example(), sweep), &view, 2),
@@ -87,11 +70,8 @@ pub fn histories() -> Vec<History> {
     let mut add =
         |name: &str, session, view: &_, count| all.push(history(name, session, view, count));
     let cluster = Step::default();
-    let group = Step {
-        figure: FigureKind::Group,
-        group: Some("billing".into()),
-        ..Step::default()
-    };
+    let group =
+        Step { figure: FigureKind::Group, group: Some("billing".into()), ..Step::default() };
     let crash = after(&example(), [consumer("billing-2", Command::Crash)]);
     add("a crash of a consumer", crash, &group, 1);
     let group_run = || {
@@ -102,23 +82,14 @@ pub fn histories() -> Vec<History> {
         let session = after(&shown(&example(), systems), group_run());
         add(&format!("group run in {systems:?}"), session, &group, 3);
     }
-    let protocols = ["cooperative", "consumer"].map(|protocol| Comparison {
-        protocol: Some(protocol.into()),
-        ..Comparison::default()
-    });
-    let compared = Step {
-        compare: protocols.into(),
-        ..group.clone()
-    };
+    let protocols = ["cooperative", "consumer"]
+        .map(|protocol| Comparison { protocol: Some(protocol.into()), ..Comparison::default() });
+    let compared = Step { compare: protocols.into(), ..group.clone() };
     let session = after(&shown(&example(), Systems::Kafka), group_run());
     add("group run under each protocol", session, &compared, 3);
     let groups = Vec::from_iter((0..190).map(|n| format!("prod-eu.payments.cdc-sink-{n}").into()));
     let kind = NewGroups::Empty;
-    let edits = [
-        Edit::Scale(7),
-        Edit::AddGroups { groups, kind },
-        Edit::RollingRestart,
-    ];
+    let edits = [Edit::Scale(7), Edit::AddGroups { groups, kind }, Edit::RollingRestart];
     let session = after(&shown(&example(), Systems::Both), edits);
     add("big run in Both", session, &cluster, 3);
     let twice = [kill("kaas-1"), Edit::Start("kaas-1".into())];

@@ -6,14 +6,9 @@ use orrery_scenario::walkthrough::Step;
 use super::cases;
 
 fn blocks(lines: &[&str]) -> Vec<(CodeKind, usize)> {
-    let step = Step {
-        code: lines.iter().map(ToString::to_string).collect(),
-        ..Step::default()
-    };
+    let step = Step { code: lines.iter().map(ToString::to_string).collect(), ..Step::default() };
     let blocks = code_blocks(&step).into_iter();
-    blocks
-        .map(|block| (block.kind, block.lines.len()))
-        .collect()
+    blocks.map(|block| (block.kind, block.lines.len())).collect()
 }
 
 #[test]

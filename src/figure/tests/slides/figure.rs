@@ -68,10 +68,7 @@ fn check_room(judge: &Judge, slide: &ShownStep, room: Frame, choice: usize) {
 /// The top and the height of a rectangle.
 fn extent(element: &Element) -> Option<(i32, i32)> {
     let number = |name| {
-        let (_, value) = element
-            .attributes
-            .iter()
-            .find(|(attribute, _)| *attribute == name)?;
+        let (_, value) = element.attributes.iter().find(|(attribute, _)| *attribute == name)?;
         value.parse().ok()
     };
     number("y").zip(number("height"))

@@ -13,10 +13,7 @@ use crate::support::*;
 /// What Present does. A changed design is compared with kaas.
 fn follow(session: &Session, steps: &mut Vec<Step>) -> Option<usize> {
     let kaas = (!session.design().is_kaas()).then(|| session.comparison_with_kaas());
-    let view = Step {
-        compare: Vec::from_iter(kaas),
-        ..Step::default()
-    };
+    let view = Step { compare: Vec::from_iter(kaas), ..Step::default() };
     let history = history("made", session.clone(), &view, 0);
     let shown = presented(&history).1(&history.view);
     shown.follow(steps, shown.slides(None).collect())
@@ -43,10 +40,7 @@ fn outdated(session: &Session, steps: &[Step]) -> Vec<usize> {
 
 /// What readers see of the slides.
 fn bare(steps: &[Step]) -> Vec<Step> {
-    let bare = |step: &Step| Step {
-        made: None,
-        ..step.clone()
-    };
+    let bare = |step: &Step| Step { made: None, ..step.clone() };
     steps.iter().map(bare).collect()
 }
 
@@ -96,10 +90,7 @@ fn an_edited_slide_is_not_taken_for_that_of_another_action_at_its_time() {
     edit(&mut steps[1]);
     let edited = steps.clone();
     assert_eq!(follow(&other, &mut steps), Some(1));
-    assert_eq!(
-        (&steps[..2], &steps[2..]),
-        (&edited[..2], &made_for(&other)[1..])
-    );
+    assert_eq!((&steps[..2], &steps[2..]), (&edited[..2], &made_for(&other)[1..]));
     assert_eq!(follow(&one, &mut steps), None);
     assert_eq!(steps, edited);
 }

@@ -12,10 +12,7 @@ use crate::support::*;
 
 #[test]
 fn the_costs_cover_a_history_that_has_more_actions_than_slides() {
-    let start = after(
-        &Session::empty().unwrap(),
-        [add_groups("a b c", NewGroups::Empty)],
-    );
+    let start = after(&Session::empty().unwrap(), [add_groups("a b c", NewGroups::Empty)]);
     let restarts = (0..51).flat_map(|_| [kill("kaas-1"), Edit::Start("kaas-1".into())]);
     let long = history("long", after(&start, restarts), &Step::default(), 103);
     let (slides, _) = presented(&long);
@@ -52,10 +49,7 @@ fn only_a_dropped_slide_is_added_again_and_the_costs_stay_last() {
 
 #[test]
 fn a_comparison_repeats_its_branch() {
-    let kaas = after(
-        &example(),
-        [pin("billing", Some("kaas-0")), Edit::RollingRestart],
-    );
+    let kaas = after(&example(), [pin("billing", Some("kaas-0")), Edit::RollingRestart]);
     let faulty = after(&kaas, [rule("listedBrokers", "alive-only")]);
     let kafka = after(&shown(&old_example(), Systems::Kafka), [kill("kaas-1")]);
     let old = in_version(&kaas, Version::V0_3_7);
@@ -70,11 +64,7 @@ fn a_comparison_repeats_its_branch() {
         let job = session.compared(&session.comparison_with(branch).unwrap());
         let again = job.unwrap().finish().unwrap();
         let facts = |session: &Session| {
-            (
-                session.primary().flavor(),
-                session.rules(),
-                session.total_costs(None),
-            )
+            (session.primary().flavor(), session.rules(), session.total_costs(None))
         };
         assert_eq!(facts(&again), facts(branch));
     }
@@ -83,10 +73,7 @@ fn a_comparison_repeats_its_branch() {
 #[test]
 fn a_branch_that_is_too_large_for_every_slide_is_refused() {
     let ids = Vec::from_iter((0..200).map(|number| format!("{number}-{}", "x".repeat(90))));
-    let branch = after(
-        &example(),
-        [add_groups(&ids.join(" "), NewGroups::Inactive)],
-    );
+    let branch = after(&example(), [add_groups(&ids.join(" "), NewGroups::Inactive)]);
     let edits = [kill("kaas-1"), Edit::Start("kaas-1".into())];
     let with_edits = |count| after(&example(), edits.iter().cycle().take(count).cloned());
     assert!(with_edits(1).comparison_with(&branch).is_ok());
@@ -107,10 +94,7 @@ fn a_slide_of_branches_tells_its_own_action_and_the_last_one_the_difference() {
         Vec::from_iter(steps.iter().map(|step| step.title.get(English).to_owned()))
     };
     let added = titles(&after(&killed, [Edit::Scale(4)]));
-    assert!(
-        added[2].starts_with("Scaled from 3 to 4 brokers (Run 1)"),
-        "{added:?}"
-    );
+    assert!(added[2].starts_with("Scaled from 3 to 4 brokers (Run 1)"), "{added:?}");
     let undone = titles(&example());
     assert!(undone[1].contains("instead of"), "{undone:?}");
 }
@@ -124,11 +108,7 @@ fn a_rolling_restart_opens_into_all_of_its_steps() {
         let steps = Vec::from_iter(show(&made[1]).details());
         let titles = Vec::from_iter(steps.iter().map(|step| step.title.get(English)));
         assert_eq!(titles.len(), 6, "{titles:#?}");
-        let last = if systems == Systems::Kafka {
-            "broker-0"
-        } else {
-            "kaas-0"
-        };
+        let last = if systems == Systems::Kafka { "broker-0" } else { "kaas-0" };
         assert!(titles[5].contains(last), "{titles:#?}");
         assert!(!titles[5].contains("Rolling restart"), "{titles:#?}");
     }
@@ -139,11 +119,7 @@ fn described(session: &Session, slide: usize, figure: Option<FigureKind>) -> Str
     let history = history("switched", session.clone(), &Step::default(), 0);
     let (mut made, show) = presented(&history);
     set_figure(&mut made[slide], figure);
-    let frame = orrery_figure::Frame {
-        width: 900,
-        height: 600,
-        locale: English,
-    };
+    let frame = orrery_figure::Frame { width: 900, height: 600, locale: English };
     let figures = show(&made[slide]).draw(frame, &[0]).figures;
     let parts = figures.iter().flat_map(|(_, figure)| &figure.parts);
     parts.map(|part| part.description.as_str()).collect()
@@ -205,17 +181,10 @@ fn the_slide_of_any_move_has_its_reason_and_warns_of_the_groups_that_it_marks() 
         let slide = show(&steps[1]);
         let text = slide.text(English);
         let (paragraphs, document) = (slide.paragraphs(English), slide.markdown(None, English));
-        assert_eq!(
-            document.split("\n\n").count(),
-            paragraphs.len(),
-            "{document}"
-        );
+        assert_eq!(document.split("\n\n").count(), paragraphs.len(), "{document}");
         for sentence in [&headline.answer.reason, &headline.offsets_risk()] {
             let sentence = sentence.as_ref().unwrap().text().replace('`', "");
-            assert!(
-                paragraphs.contains(&sentence),
-                "{paragraphs:?} lacks {sentence:?}"
-            );
+            assert!(paragraphs.contains(&sentence), "{paragraphs:?} lacks {sentence:?}");
         }
         let marks = slide.svg(English).matches("class=\"at-risk\"").count();
         let in_legend = 1;
@@ -239,10 +208,7 @@ fn the_slide_of_the_divisor_names_every_moved_group() {
 
 #[test]
 fn the_deck_of_a_faulty_rule_concludes_with_its_difference() {
-    let points = [
-        "7 groups move instead of 4",
-        "4 stale groups instead of none",
-    ];
+    let points = ["7 groups move instead of 4", "4 stale groups instead of none"];
     for (history, point) in faulty_rules().iter().zip(points) {
         let files = exported(history);
         let (_, last) = files[0].rsplit_once("## ").unwrap();
@@ -271,32 +237,14 @@ fn compared_costs_emphasize_only_what_differs() {
 
 #[test]
 fn the_deck_of_a_group_counts_only_that_group_and_exports_its_pause() {
-    let view = Step {
-        figure: FigureKind::Group,
-        group: Some("billing".into()),
-        ..Step::default()
-    };
-    let files = exported(&history(
-        "kill",
-        after(&old_example(), [kill("kaas-1")]),
-        &view,
-        1,
-    ));
+    let view = Step { figure: FigureKind::Group, group: Some("billing".into()), ..Step::default() };
+    let files = exported(&history("kill", after(&old_example(), [kill("kaas-1")]), &view, 1));
     for (file, text) in [
         (0, "1. kaas-1 coordinates billing"),
-        (
-            0,
-            "2. kaas-1 crashed: billing moved to kaas-2, and 6 partitions had no consumer for 3 s",
-        ),
-        (
-            0,
-            "3. In total, for billing: 6 partitions had no consumer for 3 s; 246 records",
-        ),
+        (0, "2. kaas-1 crashed: billing moved to kaas-2, and 6 partitions had no consumer for 3 s"),
+        (0, "3. In total, for billing: 6 partitions had no consumer for 3 s; 246 records"),
         (0, "lost their partitions before they could commit"),
-        (
-            0,
-            "if a commit reaches the new coordinator before the first",
-        ),
+        (0, "if a commit reaches the new coordinator before the first"),
         (0, "can have offsets erased"),
         (2, ">dead<"),
         (2, ">no consumer<"),
@@ -304,33 +252,21 @@ fn the_deck_of_a_group_counts_only_that_group_and_exports_its_pause() {
         (3, ">Kill kaas-1<"),
         (3, ">246<"),
     ] {
-        assert!(
-            files[file].contains(text),
-            "{text} in file {file} of {}",
-            files[0]
-        );
+        assert!(files[file].contains(text), "{text} in file {file} of {}", files[0]);
     }
 }
 
 fn opened(group: &str) -> Step {
-    Step {
-        figure: FigureKind::Group,
-        group: Some(group.into()),
-        ..Step::default()
-    }
+    Step { figure: FigureKind::Group, group: Some(group.into()), ..Step::default() }
 }
 
 #[test]
 fn a_comparison_counts_only_the_open_group() {
     let mut protocols = opened("billing");
-    protocols.compare.push(Comparison {
-        protocol: Some("cooperative".into()),
-        ..Comparison::default()
-    });
-    for (systems, view) in [
-        (Systems::Kaas, protocols),
-        (Systems::Both, opened("billing")),
-    ] {
+    protocols
+        .compare
+        .push(Comparison { protocol: Some("cooperative".into()), ..Comparison::default() });
+    for (systems, view) in [(Systems::Kaas, protocols), (Systems::Both, opened("billing"))] {
         let edits = [kill("kaas-1"), add_consumers("billing", 1)];
         let session = after(&shown(&example(), systems), edits);
         let files = exported(&history("compared", session, &view, 2));
@@ -346,10 +282,7 @@ fn a_comparison_counts_only_the_open_group() {
 #[test]
 fn a_group_id_is_never_a_placeholder() {
     let id = "{costs}{brokers}";
-    let session = after(
-        &example(),
-        [add_groups(id, NewGroups::Consumers(1)), kill("kaas-1")],
-    );
+    let session = after(&example(), [add_groups(id, NewGroups::Consumers(1)), kill("kaas-1")]);
     let history = history("braces", session, &opened(id), 2);
     let (steps, show) = presented(&history);
     let title = show(steps.last().unwrap()).title(English);
@@ -358,11 +291,7 @@ fn a_group_id_is_never_a_placeholder() {
 
 #[test]
 fn the_costs_are_whole_on_a_phone() {
-    let frame = orrery_figure::Frame {
-        width: 366,
-        height: 0,
-        locale: English,
-    };
+    let frame = orrery_figure::Frame { width: 366, height: 0, locale: English };
     for history in faulty_rules() {
         let (steps, show) = presented(&history);
         let drawn = show(steps.last().unwrap()).draw(frame, &[0, 1]);
@@ -386,14 +315,8 @@ fn a_returning_group_continues_its_stale_copy_as_the_deck_says() {
 
 #[test]
 fn the_costs_of_a_repair_begin_with_the_groups_at_risk() {
-    let session = after(
-        &old_example(),
-        [rule("offsetsLoad", "always"), kill("kaas-1")],
-    );
-    let view = Step {
-        compare: vec![session.comparison_with_kaas()],
-        ..Step::default()
-    };
+    let session = after(&old_example(), [rule("offsetsLoad", "always"), kill("kaas-1")]);
+    let view = Step { compare: vec![session.comparison_with_kaas()], ..Step::default() };
     let repair = history("repair", session, &view, 1);
     let (slides, show) = presented(&repair);
     let svg = show(slides.last().unwrap()).svg(English);
@@ -410,32 +333,18 @@ fn the_last_slide_of_a_repair_names_the_group_that_has_lost_offsets_in_kaas() {
     }
     let script = review.script_of_loss(Situation::FirstCommit).unwrap();
     let session = repaired.watch(&script).unwrap().finish().unwrap();
-    let view = Step {
-        compare: vec![session.comparison_with_kaas()],
-        ..Step::default()
-    };
+    let view = Step { compare: vec![session.comparison_with_kaas()], ..Step::default() };
     let played = history("loss", session, &view, 1);
     let (slides, show) = presented(&played);
     let last = show(slides.last().unwrap());
     let (title, text) = (last.title(English), last.text(English));
-    assert!(
-        title.contains("(kaas' rules): billing lost committed offsets"),
-        "{title}"
-    );
+    assert!(title.contains("(kaas' rules): billing lost committed offsets"), "{title}");
     assert!(text.contains("3 groups can have offsets erased"), "{text}");
-    let frame = orrery_figure::Frame {
-        width: 900,
-        height: 600,
-        locale: English,
-    };
+    let frame = orrery_figure::Frame { width: 900, height: 600, locale: English };
     let (_, costs) = last.draw(frame, &[0, 1]).figures.pop().unwrap();
     let ends = [" 1", " 3"];
     for (row, end) in costs.parts.iter().zip(ends) {
         assert!(row.description.ends_with(end), "{}", row.description);
     }
-    assert!(
-        costs.parts[1]
-            .description
-            .starts_with("Groups that can lose")
-    );
+    assert!(costs.parts[1].description.starts_with("Groups that can lose"));
 }

@@ -71,20 +71,14 @@ fn no_slide_is_cut_or_disagrees_with_its_title() {
         let holds = count - rebalances == 1 + history.actions + usize::from(history.actions > 0)
             && costs == (count > 1).then(|| count - 1);
         judge.check(EachActionHasOneSlideAndTheCostsAreLast, holds, count);
-        let holds = steps
-            .iter()
-            .all(|step| step.compare == history.view.compare);
+        let holds = steps.iter().all(|step| step.compare == history.view.compare);
         judge.check(AComparisonHasBothSides, holds, "a slide lacks a run");
         let mut start = history.session.clone();
         start.seek_step(&steps[0]);
-        let holds = start
-            .presented_actions()
-            .all(|action| action >= start.actions_started());
+        let holds = start.presented_actions().all(|action| action >= start.actions_started());
         judge.check(TheFirstSlidePrecedesEveryAction, holds, steps[0].at);
         // One action is opened into its phases.
-        let opened = index
-            .checked_rem(history.actions)
-            .map_or(0, |action| action + 1);
+        let opened = index.checked_rem(history.actions).map_or(0, |action| action + 1);
         let details = show(&steps[opened]).details().collect();
         add_slides(&mut steps, opened, details);
         let slides = Vec::from_iter(steps.iter().map(show));

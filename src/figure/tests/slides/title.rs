@@ -12,19 +12,10 @@ use super::Rule::*;
 use super::{Judge, cases, has_costs};
 use crate::drawing::{Drawing, text};
 
-const ROOM: Frame = Frame {
-    width: 1350,
-    height: 1000,
-    locale: Locale::English,
-};
+const ROOM: Frame = Frame { width: 1350, height: 1000, locale: Locale::English };
 const STATES: [&str; 3] = ["Stable", "PreparingRebalance", "CompletingRebalance"];
-const REQUESTS: [&str; 5] = [
-    "JoinGroup",
-    "SyncGroup",
-    "LeaveGroup",
-    "OffsetCommit",
-    "REBALANCE_IN_PROGRESS",
-];
+const REQUESTS: [&str; 5] =
+    ["JoinGroup", "SyncGroup", "LeaveGroup", "OffsetCommit", "REBALANCE_IN_PROGRESS"];
 /// The placeholders whose value is an offset.
 const OFFSETS: [&str; 4] = ["position", "committed", "pending", "stored"];
 
@@ -117,11 +108,7 @@ pub fn check_action(judge: &Judge, slide: &ShownStep, session: &Session) {
                 let holds = texts.any(|text| text.contains(&state));
                 judge.check(ANamedPauseIsDrawn, holds, &title);
             }
-            Cluster => judge.check(
-                CardsHaveNoTitleAboutAPause,
-                !title.contains(&length),
-                &title,
-            ),
+            Cluster => judge.check(CardsHaveNoTitleAboutAPause, !title.contains(&length), &title),
             _ => {}
         }
     }
@@ -151,10 +138,7 @@ fn has_number(texts: &str, number: &str) -> bool {
 /// The figure shows the values that a written title takes from the run.
 fn check_placeholders(judge: &Judge, slide: &ShownStep, texts: &str) {
     let title = slide.step.title.get(ROOM.locale);
-    let placeholders = title
-        .split('{')
-        .skip(1)
-        .filter_map(|rest| rest.split_once('}'));
+    let placeholders = title.split('{').skip(1).filter_map(|rest| rest.split_once('}'));
     for (placeholder, _) in placeholders {
         let name = placeholder.split([' ', '@']).next().unwrap();
         if OFFSETS.contains(&name) {
@@ -169,49 +153,30 @@ fn check_placeholders(judge: &Judge, slide: &ShownStep, texts: &str) {
 
 fn check_parts(judge: &Judge, slide: &ShownStep, drawings: &[Drawing], texts: &str) {
     let (title, figure) = (slide.title(ROOM.locale), slide.step.figure);
-    let of_class = |class: &'static str| {
-        drawings
-            .iter()
-            .flat_map(move |drawing| drawing.of_class(class))
-    };
+    let of_class =
+        |class: &'static str| drawings.iter().flat_map(move |drawing| drawing.of_class(class));
     if figure == Chart {
         let repeated = value(slide, "repeated");
         if has_costs(&slide.step) && repeated != "0" {
             let holds = of_class("totals").all(|totals| !has_number(&text(totals), &repeated));
             judge.check(TheCostsAloneCountRecords, holds, &title);
         }
-        judge.check(
-            ASumOfLagsSaysSo,
-            texts.lines().all(|text| text != "lag"),
-            &title,
-        );
+        judge.check(ASumOfLagsSaysSo, texts.lines().all(|text| text != "lag"), &title);
         let left = |element: &Element| -> i32 {
             let (_, place) = element
                 .attributes
                 .iter()
                 .find(|(name, _)| ["x", "transform"].contains(name))
                 .unwrap();
-            place
-                .split(|ch: char| !ch.is_ascii_digit())
-                .find_map(|x| x.parse().ok())
-                .unwrap()
+            place.split(|ch: char| !ch.is_ascii_digit()).find_map(|x| x.parse().ok()).unwrap()
         };
         let marks = Vec::from_iter(of_class("action").map(left));
         let is_hidden = of_class("break")
             .map(left)
             .any(|gap| marks.iter().any(|x| (gap + 1..gap + 12).contains(x)));
-        judge.check(
-            AChartMarksItsActionsOutsideBreaks,
-            !marks.is_empty() && !is_hidden,
-            &title,
-        );
+        judge.check(AChartMarksItsActionsOutsideBreaks, !marks.is_empty() && !is_hidden, &title);
     }
-    if slide
-        .step
-        .parts
-        .as_ref()
-        .is_some_and(|parts| parts.contains(&Part::Coordinator))
-    {
+    if slide.step.parts.as_ref().is_some_and(|parts| parts.contains(&Part::Coordinator)) {
         let holds = of_class("waiting").count() == slide.drawn_runs(0).len();
         judge.check(ACoordinatorIsMoreThanItsName, holds, &title);
     }

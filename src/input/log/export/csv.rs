@@ -4,9 +4,7 @@ use super::records::Records;
 
 pub(super) fn starts(content: &[u8]) -> bool {
     content.starts_with(b"\"_")
-        && content
-            .split(|byte| *byte == b',')
-            .any(|column| column == b"\"_raw\"")
+        && content.split(|byte| *byte == b',').any(|column| column == b"\"_raw\"")
 }
 
 #[derive(Default)]

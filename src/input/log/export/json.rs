@@ -4,14 +4,7 @@
 use super::records::{MESSAGE_KEYS, Records};
 
 /// Lists under these keys, and a list that is the whole document, have a record in each string.
-const LINES_KEYS: [&[u8]; 6] = [
-    b"data",
-    b"events",
-    b"lines",
-    b"logs",
-    b"messages",
-    b"results",
-];
+const LINES_KEYS: [&[u8]; 6] = [b"data", b"events", b"lines", b"logs", b"messages", b"results"];
 const KEY_BYTES_MAX: usize = 16;
 const DEPTH_MAX: usize = 64;
 
@@ -42,9 +35,7 @@ pub(super) struct Json {
 
 impl Json {
     pub fn feed(&mut self, bytes: &[u8], line: u64, records: &mut Records) {
-        bytes
-            .iter()
-            .for_each(|byte| self.byte(*byte, line, records));
+        bytes.iter().for_each(|byte| self.byte(*byte, line, records));
     }
 
     /// Returns whether the document is complete.
@@ -116,18 +107,10 @@ impl Json {
         let Some(record) = records.open.last_mut() else {
             return;
         };
-        let content = record
-            .text
-            .get(start..record.text.len().saturating_sub(1))
-            .unwrap_or_default();
-        let is_value = record
-            .text
-            .get(..start)
-            .is_some_and(|before| before.ends_with(b":\""));
-        let weight = (
-            is_value && MESSAGE_KEYS.contains(&&*self.key),
-            content.len(),
-        );
+        let content =
+            record.text.get(start..record.text.len().saturating_sub(1)).unwrap_or_default();
+        let is_value = record.text.get(..start).is_some_and(|before| before.ends_with(b":\""));
+        let weight = (is_value && MESSAGE_KEYS.contains(&&*self.key), content.len());
         let is_second_message = !is_value && content == b"message" && record.weight.0;
         self.has_logger |= content == b"logger" && self.scopes == [Scope::Object];
         self.key.clear();
@@ -154,8 +137,7 @@ pub(super) fn starts(content: &[u8]) -> bool {
     let is_followed_by = |mark: u8, next: &[u8]| {
         memchr::memchr_iter(mark, content).any(|at| {
             let mut rest = content.iter().skip(at + 1);
-            rest.find(|byte| **byte != b' ')
-                .is_some_and(|byte| next.contains(byte))
+            rest.find(|byte| **byte != b' ').is_some_and(|byte| next.contains(byte))
         })
     };
     match content.trim_ascii_end() {

@@ -3,15 +3,8 @@
 use crate::log::scan::extend_line;
 
 /// The keys under which loggers and services store the message.
-pub(super) const MESSAGE_KEYS: [&[u8]; 7] = [
-    b"message",
-    b"@message",
-    b"msg",
-    b"line",
-    b"log",
-    b"textPayload",
-    b"_raw",
-];
+pub(super) const MESSAGE_KEYS: [&[u8]; 7] =
+    [b"message", b"@message", b"msg", b"line", b"log", b"textPayload", b"_raw"];
 
 #[derive(Default)]
 pub(in crate::log) struct Record {
@@ -31,10 +24,7 @@ pub(super) struct Records {
 
 impl Records {
     pub fn begin(&mut self, line: u64) {
-        self.open.push(Record {
-            line,
-            ..Record::default()
-        });
+        self.open.push(Record { line, ..Record::default() });
     }
 
     /// Begins a record unless one is open.

@@ -18,10 +18,7 @@ pub(super) fn feed(text: &[u8], line: u64, records: &mut Records) {
         let Some(record) = records.open.last_mut() else {
             continue;
         };
-        record.weigh(
-            (memchr::memmem::find(part, b"_raw").is_some(), part.len()),
-            line,
-        );
+        record.weigh((memchr::memmem::find(part, b"_raw").is_some(), part.len()), line);
         if record.text.ends_with(b"</result>") {
             records.end_as(decode);
         }
@@ -44,9 +41,5 @@ pub(super) fn decode(xml: &str) -> String {
         ("&#39;", "'"),
         ("&amp;", "&"),
     ];
-    entities
-        .iter()
-        .fold(parts.collect(), |text: String, (entity, mark)| {
-            text.replace(entity, mark)
-        })
+    entities.iter().fold(parts.collect(), |text: String, (entity, mark)| text.replace(entity, mark))
 }

@@ -17,10 +17,7 @@ pub(super) fn feed(text: &[u8], line: u64, records: &mut Records) {
         if !is_cut {
             extend_line(&mut record.text, if is_key(text) { b"\n" } else { b" " });
         }
-        extend_line(
-            &mut record.text,
-            text.strip_prefix(b"\\").filter(|_| is_cut).unwrap_or(text),
-        );
+        extend_line(&mut record.text, text.strip_prefix(b"\\").filter(|_| is_cut).unwrap_or(text));
     }
 }
 
@@ -43,7 +40,5 @@ pub(super) fn is_key(line: &[u8]) -> bool {
         b"timestamp",
         b"trace",
     ];
-    line.split(|byte| *byte == b':')
-        .next()
-        .is_some_and(|key| KEYS.contains(&key))
+    line.split(|byte| *byte == b':').next().is_some_and(|key| KEYS.contains(&key))
 }

@@ -15,9 +15,7 @@ use crate::tables::rpk::{self, Summary};
 use crate::tables::{Location, Offset, UNNAMED_GROUP, lines};
 
 /// The last word of a label that a spreadsheet gives a row of totals.
-const TOTALS: [&str; 8] = [
-    "total", "totals", "subtotal", "sum", "合计", "总计", "小计", "汇总",
-];
+const TOTALS: [&str; 8] = ["total", "totals", "subtotal", "sum", "合计", "总计", "小计", "汇总"];
 
 /// The table that is being read.
 pub(super) struct Table {
@@ -53,9 +51,7 @@ impl Table {
             && words.iter().take(3).any(|word| is_number(&word));
         let is_figure = |word: &&&str| {
             word.starts_with(|ch: char| ch.is_ascii_digit())
-                && word
-                    .chars()
-                    .all(|ch| ch.is_ascii_digit() || ",.'+eEkKM".contains(ch))
+                && word.chars().all(|ch| ch.is_ascii_digit() || ",.'+eEkKM".contains(ch))
         };
         let has_offsets = self.layout == Layout::Offsets
             && words.iter().skip(1).take(6).filter(is_figure).count() >= 3
@@ -121,17 +117,14 @@ impl Reader<'_, '_> {
             rows.push(next);
         }
         if !rows.is_empty() {
-            self.add_rows(
-                rows.iter()
-                    .map(|(line, row)| (line.number, &*line.text, row)),
-            );
+            self.add_rows(rows.iter().map(|(line, row)| (line.number, &*line.text, row)));
             return true;
         }
         let start = lines.next_plain(|line| match line {
             "" => Some(None),
-            _ if line.starts_with("GROUP ") => Header::parse(line)
-                .filter(|own| own.layout().is_some())
-                .map(Some),
+            _ if line.starts_with("GROUP ") => {
+                Header::parse(line).filter(|own| own.layout().is_some()).map(Some)
+            }
             _ => None,
         });
         let Some((line, header)) = start else {
@@ -223,17 +216,12 @@ impl Reader<'_, '_> {
 
     /// Returns whether the line is a row of totals that the rows above it can add up to.
     fn read_totals(&self, line: &str, lag: Option<i64>) -> bool {
-        let table = self
-            .table
-            .as_ref()
-            .filter(|table| table.layout == Layout::Offsets);
+        let table = self.table.as_ref().filter(|table| table.layout == Layout::Offsets);
         let words = line.split_whitespace();
         // A line that is no row has its lag last, if it has one.
         let last = || words.clone().rev().find_map(whole_number);
         let named_lag = lag.or_else(last);
-        let mut label = words
-            .clone()
-            .filter(|word| *word != "-" && whole_number(word).is_none());
+        let mut label = words.clone().filter(|word| *word != "-" && whole_number(word).is_none());
         let is_named = label.next_back().is_some_and(|word| {
             TOTALS.contains(&&*word.trim_end_matches([':', '：']).to_lowercase())
         });
@@ -248,9 +236,8 @@ impl Reader<'_, '_> {
             return false;
         };
         if let Summary::Coordinator(_) = summary
-            && let Some((at, above)) = self
-                .paragraph
-                .pop_if(|(_, above)| rpk::group_id(above).is_some())
+            && let Some((at, above)) =
+                self.paragraph.pop_if(|(_, above)| rpk::group_id(above).is_some())
         {
             self.end_table();
             let id = rpk::group_id(&above).unwrap_or_default();
@@ -317,23 +304,13 @@ impl Reader<'_, '_> {
     fn ends_in_cut_group_id(&self) -> bool {
         let ends_in_group =
             |table: &&Table| matches!(table.header.columns.last(), Some((_, Column::Group)));
-        self.table
-            .as_ref()
-            .filter(ends_in_group)
-            .is_some_and(|table| {
-                let is_new = |id: &&String| {
-                    self.tables
-                        .groups
-                        .get(*id)
-                        .is_some_and(|group| group.at == self.at)
-                };
-                table.groups.iter().find(is_new).is_some_and(|id| {
-                    table
-                        .groups
-                        .iter()
-                        .any(|other| other != id && other.starts_with(id))
-                })
+        self.table.as_ref().filter(ends_in_group).is_some_and(|table| {
+            let is_new =
+                |id: &&String| self.tables.groups.get(*id).is_some_and(|group| group.at == self.at);
+            table.groups.iter().find(is_new).is_some_and(|id| {
+                table.groups.iter().any(|other| other != id && other.starts_with(id))
             })
+        })
     }
 
     /// The tool has ended, so a header alone is its whole output. Old releases print that for a group without offsets.
@@ -371,6 +348,5 @@ impl Reader<'_, '_> {
 }
 
 fn folder(path: &str) -> &str {
-    path.rsplit_once(['/', '\\'])
-        .map_or("", |(folder, _)| folder)
+    path.rsplit_once(['/', '\\']).map_or("", |(folder, _)| folder)
 }

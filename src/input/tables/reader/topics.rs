@@ -23,11 +23,7 @@ impl Reader<'_, '_> {
         } else if name != OFFSETS_TOPIC {
             // A paste may quote any part of other topics.
             let result = self.read_other_topic(name, fields, is_header);
-            if self.has_all_topics {
-                result
-            } else {
-                Ok(result.unwrap_or_default())
-            }
+            if self.has_all_topics { result } else { Ok(result.unwrap_or_default()) }
         } else if is_header {
             OffsetsTopic::new(fields, &self.at).map(|topic| {
                 self.topic = Some(topic);
@@ -42,10 +38,9 @@ impl Reader<'_, '_> {
                 .add(fields, &self.at, true)
         };
         match result {
-            Ok(replaced) => self
-                .tables
-                .replaced_topics
-                .extend(replaced.map(|at| (name.into(), at))),
+            Ok(replaced) => {
+                self.tables.replaced_topics.extend(replaced.map(|at| (name.into(), at)))
+            }
             Err(reason) => self.skip(reason),
         }
         Ok(())
@@ -59,13 +54,9 @@ impl Reader<'_, '_> {
         is_header: bool,
     ) -> Result<Option<Location>, Message> {
         if is_header {
-            self.tables
-                .topics
-                .insert(name.to_owned(), fields.number("PartitionCount")?);
-            let earlier = self
-                .extras
-                .topics
-                .insert(name.into(), OffsetsTopic::new(fields, &self.at)?);
+            self.tables.topics.insert(name.to_owned(), fields.number("PartitionCount")?);
+            let earlier =
+                self.extras.topics.insert(name.into(), OffsetsTopic::new(fields, &self.at)?);
             self.earlier_topic = earlier.map(|topic| (name.into(), topic));
             return Ok(None);
         }
@@ -79,10 +70,7 @@ impl Reader<'_, '_> {
     fn read_listed(&mut self, name: &str, fields: &Fields<'_>) -> Result<(), Message> {
         let row = OffsetsPartition::parse(fields, &self.at, None)?;
         if row.leader.is_none() || row.isr.len() < row.replicas.len() {
-            self.extras
-                .under_replicated
-                .get_or_insert_default()
-                .push((name.into(), row));
+            self.extras.under_replicated.get_or_insert_default().push((name.into(), row));
         }
         Ok(())
     }
@@ -120,9 +108,7 @@ impl Reader<'_, '_> {
             && let Some(later) = self.extras.topics.get_mut(&name)
         {
             let replaced = reconcile(earlier, later);
-            self.tables
-                .replaced_topics
-                .extend(replaced.map(|at| (name, at)));
+            self.tables.replaced_topics.extend(replaced.map(|at| (name, at)));
         }
         let Some(mut topic) = self.topic.take() else {
             return Ok(());
@@ -133,9 +119,7 @@ impl Reader<'_, '_> {
                 return Err(topic.at.error(Message::new(keys::TABLES_OTHER_CLUSTER)));
             }
             let replaced = reconcile(earlier, &mut topic);
-            self.tables
-                .replaced_topics
-                .extend(replaced.map(|at| (OFFSETS_TOPIC.into(), at)));
+            self.tables.replaced_topics.extend(replaced.map(|at| (OFFSETS_TOPIC.into(), at)));
         }
         self.tables.offsets_topic = Some(topic);
         Ok(())

@@ -25,9 +25,7 @@ pub fn hash_lines(bytes: &[u8], hashes: &mut Vec<u32>) {
 #[inline(never)]
 pub fn look_up(hashes: &mut [u32], divisor: NonZeroU32, table: &[u32], beyond: u32) {
     for hash in hashes {
-        let value = usize::try_from(*hash % divisor)
-            .ok()
-            .and_then(|slot| table.get(slot));
+        let value = usize::try_from(*hash % divisor).ok().and_then(|slot| table.get(slot));
         *hash = value.copied().unwrap_or(beyond);
     }
 }
@@ -42,16 +40,11 @@ pub fn hash_each<Id: AsRef<[u8]> + Copy>(
     loop {
         let four = [ids.next(), ids.next(), ids.next(), ids.next()];
         let [Some(a), Some(b), Some(c), Some(d)] = four else {
-            four.into_iter()
-                .flatten()
-                .for_each(|id| each(fnv1a_32(id.as_ref()), id));
+            four.into_iter().flatten().for_each(|id| each(fnv1a_32(id.as_ref()), id));
             return;
         };
         let hashes = fnv1a_32_four([a.as_ref(), b.as_ref(), c.as_ref(), d.as_ref()]);
-        hashes
-            .into_iter()
-            .zip([a, b, c, d])
-            .for_each(|(hash, id)| each(hash, id));
+        hashes.into_iter().zip([a, b, c, d]).for_each(|(hash, id)| each(hash, id));
     }
 }
 
@@ -100,10 +93,7 @@ pub fn line_end(bytes: &[u8]) -> usize {
         }
         at = at.saturating_add(8);
     }
-    let tail = rest
-        .iter()
-        .position(|&byte| byte == b'\n')
-        .unwrap_or(rest.len());
+    let tail = rest.iter().position(|&byte| byte == b'\n').unwrap_or(rest.len());
     at.saturating_add(tail)
 }
 
@@ -130,15 +120,7 @@ mod tests {
 
     #[test]
     fn interleaved_hashing_matches_sequential_hashing() {
-        let ids = [
-            "",
-            "a",
-            "foobar",
-            "caf\u{e9} and more",
-            "group-1",
-            "group-10",
-            "group-100",
-        ];
+        let ids = ["", "a", "foobar", "caf\u{e9} and more", "group-1", "group-10", "group-100"];
         for four in ids.windows(4) {
             let four: [&[u8]; 4] = std::array::from_fn(|n| four[n].as_bytes());
             assert_eq!(fnv1a_32_four(four), four.map(fnv1a_32));

@@ -41,13 +41,8 @@ impl Dialect {
         read: impl FnOnce(Node<'_>) -> Option<T>,
     ) -> Result<T, Vec<Issue>> {
         let issues = RefCell::default();
-        let value = read(Node {
-            json,
-            parent: None,
-            role: Role::Value,
-            dialect: self,
-            issues: &issues,
-        });
+        let value =
+            read(Node { json, parent: None, role: Role::Value, dialect: self, issues: &issues });
         let issues = issues.into_inner();
         value.filter(|_| issues.is_empty()).ok_or(issues)
     }
@@ -147,9 +142,7 @@ impl<'a> Node<'a> {
         if self.issue_count() > before {
             return None;
         }
-        value
-            .map_err(|error| self.mismatch(Mismatch::Type(&error.to_string())))
-            .ok()
+        value.map_err(|error| self.mismatch(Mismatch::Type(&error.to_string()))).ok()
     }
 
     /// Deserializes the struct or enum variant inside an envelope.
@@ -218,12 +211,7 @@ impl<'a> Node<'a> {
 
     pub fn report_at(self, at: Pos, message: Message) {
         let path = self.path();
-        self.issues.borrow_mut().push(Issue {
-            path,
-            at,
-            message,
-            is_unknown_field: false,
-        });
+        self.issues.borrow_mut().push(Issue { path, at, message, is_unknown_field: false });
     }
 
     /// Runs a check and returns its issues instead of reporting them.
@@ -247,10 +235,7 @@ impl<'a> Node<'a> {
 
     /// Whether an issue was reported for this very value.
     pub fn has_issue(self) -> bool {
-        self.issues
-            .borrow()
-            .iter()
-            .any(|issue| issue.path == self.path())
+        self.issues.borrow().iter().any(|issue| issue.path == self.path())
     }
 
     pub fn path(self) -> Path {
@@ -266,12 +251,7 @@ impl<'a> Node<'a> {
     }
 
     fn child(&'a self, segment: Segment<'a>, json: &'a Json) -> Self {
-        Self {
-            json,
-            parent: Some((self, segment)),
-            role: Role::Value,
-            ..*self
-        }
+        Self { json, parent: Some((self, segment)), role: Role::Value, ..*self }
     }
 
     fn with_role(self, role: Role<'a>) -> Self {
@@ -344,11 +324,7 @@ macro_rules! deserialize_integer {
         fn $method<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
             let number = self.integer(<$type>::MIN.into()..=<$type>::MAX.into());
             // The placeholder is 1 so that it also suits the `NonZero` types.
-            visitor.$visit(
-                number
-                    .and_then(|number| number.try_into().ok())
-                    .unwrap_or(1),
-            )
+            visitor.$visit(number.and_then(|number| number.try_into().ok()).unwrap_or(1))
         }
     };
 }
@@ -404,13 +380,8 @@ impl<'de> Deserializer<'de> for Node<'_> {
     }
 
     fn deserialize_map<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
-        let length = self
-            .require("object", Json::as_object)
-            .map_or(0, <[_]>::len);
-        let entries = self
-            .members()
-            .take(length)
-            .map(|(member, node)| (member.key.as_str(), node));
+        let length = self.require("object", Json::as_object).map_or(0, <[_]>::len);
+        let entries = self.members().take(length).map(|(member, node)| (member.key.as_str(), node));
         visitor.visit_map(MapDeserializer::new(entries))
     }
 
@@ -467,10 +438,7 @@ impl<'de> EnumAccess<'de> for Variant<'_> {
     type Variant = Self;
 
     fn variant_seed<S: DeserializeSeed<'de>>(self, seed: S) -> Result<(S::Value, Self), Error> {
-        Ok((
-            seed.deserialize(StrDeserializer::<Error>::new(self.0))?,
-            self,
-        ))
+        Ok((seed.deserialize(StrDeserializer::<Error>::new(self.0))?, self))
     }
 }
 
@@ -479,8 +447,7 @@ impl<'de> VariantAccess<'de> for Variant<'_> {
 
     fn unit_variant(self) -> Result<(), Error> {
         if let Role::Enveloped(envelope) = self.1.role {
-            self.1
-                .deny_unknown_fields(&[envelope.before, envelope.after].concat());
+            self.1.deny_unknown_fields(&[envelope.before, envelope.after].concat());
         }
         Ok(())
     }

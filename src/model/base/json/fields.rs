@@ -78,9 +78,7 @@ impl<'a> Fields<'a> {
         read: impl FnOnce(&'a Json, &Path) -> Result<T, JsonError>,
     ) -> Result<Option<T>, JsonError> {
         let value = self.get(name);
-        value
-            .map(|value| read(value, &self.path_of(name)))
-            .transpose()
+        value.map(|value| read(value, &self.path_of(name))).transpose()
     }
 
     /// A required string.
@@ -94,9 +92,7 @@ impl<'a> Fields<'a> {
     /// A required integer.
     pub fn integer<T: Integer>(&self, name: &str) -> Result<T, JsonError> {
         let value = self.required(name)?;
-        value
-            .as_integer()
-            .map_or_else(|| integer(value, &self.path_of(name)), Ok)
+        value.as_integer().map_or_else(|| integer(value, &self.path_of(name)), Ok)
     }
 
     /// A required array whose elements `read` parses.
@@ -166,19 +162,13 @@ integers!(i16, i32, i64, u32, u64, std::num::NonZeroU32);
 
 /// The error about a value that should be an object.
 pub(crate) fn not_an_object(json: &Json, path: &Path) -> JsonError {
-    json.error(
-        path,
-        Message::new(keys::JSON_NOT_AN_OBJECT).with("found", json.excerpt()),
-    )
+    json.error(path, Message::new(keys::JSON_NOT_AN_OBJECT).with("found", json.excerpt()))
 }
 
 /// A string, or an error that says what is there instead.
 pub fn string(json: &Json, path: &Path) -> Result<String, JsonError> {
     json.as_str().map(str::to_owned).ok_or_else(|| {
-        json.error(
-            path,
-            Message::new(keys::JSON_NOT_A_STRING).with("found", json.excerpt()),
-        )
+        json.error(path, Message::new(keys::JSON_NOT_A_STRING).with("found", json.excerpt()))
     })
 }
 

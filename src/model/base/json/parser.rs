@@ -14,9 +14,7 @@ use crate::keys;
 /// # Errors
 /// serde_json would reject the text.
 pub fn parse(text: &str) -> Result<Json, JsonError> {
-    Parser::new(text, false)
-        .document()
-        .map_err(|failure| failure.into_error())
+    Parser::new(text, false).document().map_err(|failure| failure.into_error())
 }
 
 /// Parses text as leniently as serde_json skips an ignored value.
@@ -24,9 +22,7 @@ pub fn parse(text: &str) -> Result<Json, JsonError> {
 /// # Errors
 /// `serde_json::from_str::<IgnoredAny>` would reject the text.
 pub fn parse_skipping(text: &str) -> Result<Json, JsonError> {
-    Parser::new(text, true)
-        .document()
-        .map_err(|failure| failure.into_error())
+    Parser::new(text, true).document().map_err(|failure| failure.into_error())
 }
 
 /// Recursive descent; the depth is limited, so the stack is too.
@@ -45,14 +41,7 @@ struct Parser<'a> {
 
 impl<'a> Parser<'a> {
     const fn new(text: &'a str, skipping: bool) -> Self {
-        Self {
-            text,
-            next: 0,
-            position: Pos { line: 1, column: 1 },
-            depth: 0,
-            values: 0,
-            skipping,
-        }
+        Self { text, next: 0, position: Pos { line: 1, column: 1 }, depth: 0, values: 0, skipping }
     }
 
     fn document(mut self) -> Result<Json, SyntaxError> {
@@ -73,11 +62,7 @@ impl<'a> Parser<'a> {
     }
 
     fn count_value(&mut self) -> Result<(), SyntaxError> {
-        let limit = if self.skipping {
-            VOLUME_FILE_VALUES_MAX
-        } else {
-            JSON_VALUES_MAX
-        };
+        let limit = if self.skipping { VOLUME_FILE_VALUES_MAX } else { JSON_VALUES_MAX };
         self.values += 1;
         if self.values > limit {
             return Err(self.failure(Message::new(keys::JSON_TOO_MANY_VALUES).with("limit", limit)));
@@ -120,10 +105,8 @@ impl<'a> Parser<'a> {
             loop {
                 self.white_space();
                 let index = u32_of(elements.len());
-                elements.push(
-                    self.value()
-                        .map_err(|failure| failure.inside(Step::Element(index)))?,
-                );
+                elements
+                    .push(self.value().map_err(|failure| failure.inside(Step::Element(index)))?);
                 if self.comma_or(b']', keys::JSON_EXPECTED_COMMA_OR_BRACKET)? {
                     break;
                 }
@@ -196,10 +179,7 @@ impl<'a> Parser<'a> {
                 self.bump();
                 self.white_space();
                 if self.peek() == Some(close) {
-                    return Err(SyntaxError::new(
-                        Message::new(keys::JSON_TRAILING_COMMA),
-                        comma,
-                    ));
+                    return Err(SyntaxError::new(Message::new(keys::JSON_TRAILING_COMMA), comma));
                 }
                 Ok(false)
             }
@@ -298,10 +278,7 @@ impl<'a> Parser<'a> {
     fn unescaped_run(&mut self) -> &'a str {
         let rest = self.rest();
         let (mut bytes, mut characters) = (0, 0);
-        for byte in rest
-            .bytes()
-            .take_while(|byte| !matches!(byte, b'"' | b'\\' | 0..=0x1f))
-        {
+        for byte in rest.bytes().take_while(|byte| !matches!(byte, b'"' | b'\\' | 0..=0x1f)) {
             bytes += 1;
             characters += usize::from(!is_continuation(byte));
         }
@@ -350,10 +327,7 @@ impl<'a> Parser<'a> {
         };
         pair.map(Some).ok_or_else(|| {
             let escape = format!("\\u{first:04x}");
-            SyntaxError::new(
-                Message::new(keys::JSON_LONE_SURROGATE).with("escape", escape),
-                at,
-            )
+            SyntaxError::new(Message::new(keys::JSON_LONE_SURROGATE).with("escape", escape), at)
         })
     }
 
@@ -460,10 +434,7 @@ impl<'a> Parser<'a> {
     fn bump(&mut self) {
         match self.peek() {
             Some(b'\n') => {
-                self.position = Pos {
-                    line: self.position.line.saturating_add(1),
-                    column: 1,
-                };
+                self.position = Pos { line: self.position.line.saturating_add(1), column: 1 };
             }
             Some(byte) if !is_continuation(byte) => {
                 self.position.column = self.position.column.saturating_add(1);
@@ -478,10 +449,7 @@ impl<'a> Parser<'a> {
     }
 
     fn since(&self, start: usize) -> String {
-        self.text
-            .get(start..self.next)
-            .unwrap_or_default()
-            .to_owned()
+        self.text.get(start..self.next).unwrap_or_default().to_owned()
     }
 
     fn failure(&self, message: Message) -> SyntaxError {
@@ -498,10 +466,7 @@ impl<'a> Parser<'a> {
     }
 
     fn error_between_tokens(&self, key: Key) -> SyntaxError {
-        match ["//", "/*", "#"]
-            .iter()
-            .any(|start| self.rest().starts_with(start))
-        {
+        match ["//", "/*", "#"].iter().any(|start| self.rest().starts_with(start)) {
             true => self.failure(Message::new(keys::JSON_COMMENT)),
             false => self.error_here(key),
         }
@@ -531,12 +496,7 @@ impl SyntaxError {
     fn into_error(self) -> JsonError {
         let (message, at, mut steps) = *self.0;
         steps.reverse();
-        JsonError {
-            message,
-            path: Path { steps }.to_string(),
-            line: at.line,
-            column: at.column,
-        }
+        JsonError { message, path: Path { steps }.to_string(), line: at.line, column: at.column }
     }
 }
 
@@ -594,20 +554,8 @@ mod tests {
     #[test]
     fn errors_have_path_and_position() {
         let cases = [
-            (
-                "",
-                "The text is empty; a JSON value is required.",
-                "$",
-                1,
-                1,
-            ),
-            (
-                " \n ",
-                "The text is empty; a JSON value is required.",
-                "$",
-                2,
-                2,
-            ),
+            ("", "The text is empty; a JSON value is required.", "$", 1, 1),
+            (" \n ", "The text is empty; a JSON value is required.", "$", 2, 2),
             (
                 "\u{feff}{}",
                 "The text begins with a byte order mark (U+FEFF), which JSON does not allow.",
@@ -615,20 +563,8 @@ mod tests {
                 1,
                 1,
             ),
-            (
-                "{\"a\":[1,\n  é]}",
-                "Expected a value, found \"é\".",
-                "$.a[1]",
-                2,
-                3,
-            ),
-            (
-                "[1 2]",
-                "Expected \",\" or \"]\" after an element, found \"2\".",
-                "$",
-                1,
-                4,
-            ),
+            ("{\"a\":[1,\n  é]}", "Expected a value, found \"é\".", "$.a[1]", 2, 3),
+            ("[1 2]", "Expected \",\" or \"]\" after an element, found \"2\".", "$", 1, 4),
             (
                 "{\"é\" \"\"}",
                 "Expected \":\" after a member name, found a double quote.",
@@ -636,13 +572,7 @@ mod tests {
                 1,
                 6,
             ),
-            (
-                "{\"odd key\":{\"x\":01}}",
-                "01 is not a JSON number.",
-                "$[\"odd key\"].x",
-                1,
-                17,
-            ),
+            ("{\"odd key\":{\"x\":01}}", "01 is not a JSON number.", "$[\"odd key\"].x", 1, 17),
             (
                 "[1e400]",
                 "1e400 is beyond the range of a 64-bit floating-point number.",
@@ -668,34 +598,10 @@ mod tests {
                 1,
                 4,
             ),
-            (
-                r#"["\ud800x"]"#,
-                "The escape \\ud800 is half of a surrogate pair.",
-                "$[0]",
-                1,
-                3,
-            ),
-            (
-                r#"["\x"]"#,
-                "\"x\" cannot follow a backslash in a string.",
-                "$[0]",
-                1,
-                4,
-            ),
-            (
-                r#"["\u12g4"]"#,
-                "\\u needs four hexadecimal digits, found \"g\".",
-                "$[0]",
-                1,
-                7,
-            ),
-            (
-                "[\"a",
-                "The text ends before its value is complete.",
-                "$[0]",
-                1,
-                4,
-            ),
+            (r#"["\ud800x"]"#, "The escape \\ud800 is half of a surrogate pair.", "$[0]", 1, 3),
+            (r#"["\x"]"#, "\"x\" cannot follow a backslash in a string.", "$[0]", 1, 4),
+            (r#"["\u12g4"]"#, "\\u needs four hexadecimal digits, found \"g\".", "$[0]", 1, 7),
+            ("[\"a", "The text ends before its value is complete.", "$[0]", 1, 4),
         ];
         for (text, message, path, line, column) in cases {
             assert_eq!(
@@ -705,22 +611,14 @@ mod tests {
             );
         }
         let deep = "[".repeat(128);
-        assert_eq!(
-            error(&deep).0,
-            "Arrays and objects are nested more than 127 levels deep."
-        );
+        assert_eq!(error(&deep).0, "Arrays and objects are nested more than 127 levels deep.");
     }
 
     #[test]
     fn columns_count_characters() {
         let json = parse("{\n \"😀\": [true,\r\n null] }").unwrap();
         let list = json.get("😀").unwrap();
-        let places = [
-            json.at,
-            list.at,
-            list.element(0).unwrap().at,
-            list.element(1).unwrap().at,
-        ];
+        let places = [json.at, list.at, list.element(0).unwrap().at, list.element(1).unwrap().at];
         let shown: Vec<_> = places.map(|at| (at.line, at.column)).into();
         assert_eq!(shown, [(1, 1), (2, 7), (2, 8), (3, 2)]);
         assert_eq!(json.as_object().unwrap()[0].at, Pos { line: 2, column: 2 });
@@ -744,12 +642,8 @@ mod tests {
     #[test]
     fn skipped_text_is_kept_whatever_it_holds() {
         let deep = format!("{}1{}", "[{\"k\":".repeat(100_000), "}]".repeat(100_000));
-        let cases = [
-            r#"["\ud800","\ud83d\ude00"]"#,
-            r#"{"\udc00x":[]}"#,
-            "[1e400,-1e999]",
-            deep.as_str(),
-        ];
+        let cases =
+            [r#"["\ud800","\ud83d\ude00"]"#, r#"{"\udc00x":[]}"#, "[1e400,-1e999]", deep.as_str()];
         for text in cases {
             assert!(parse(text).is_err());
             let _ = parse_skipping(text).unwrap();
@@ -769,10 +663,7 @@ mod tests {
         let json = parse(r#"{"a_1":[{"odd \"key\"":7}]}"#).unwrap();
         let path = Path::root().member("a_1").element(0).member("odd \"key\"");
         assert_eq!(path.to_string(), r#"$.a_1[0]["odd \"key\""]"#);
-        assert_eq!(
-            json.at_path(&path).and_then(Json::as_integer::<i64>),
-            Some(7)
-        );
+        assert_eq!(json.at_path(&path).and_then(Json::as_integer::<i64>), Some(7));
         assert_eq!(json.at_path(&Path::root().element(0)), None);
     }
 }

@@ -69,8 +69,6 @@ impl fmt::Display for Path {
 
 fn is_word(name: &str) -> bool {
     let mut signs = name.chars();
-    signs
-        .next()
-        .is_some_and(|sign| sign.is_ascii_alphabetic() || sign == '_')
+    signs.next().is_some_and(|sign| sign.is_ascii_alphabetic() || sign == '_')
         && signs.all(|sign| sign.is_ascii_alphanumeric() || sign == '_')
 }

@@ -82,10 +82,7 @@ impl Json {
     /// Creates a value without a position.
     #[must_use]
     pub const fn new(kind: Kind) -> Self {
-        Self {
-            kind,
-            at: Pos { line: 0, column: 0 },
-        }
+        Self { kind, at: Pos { line: 0, column: 0 } }
     }
 
     /// Creates a string.
@@ -103,11 +100,7 @@ impl Json {
     /// Creates an object.
     #[must_use]
     pub fn object(members: Vec<(String, Self)>) -> Self {
-        let member = |(key, value)| Member {
-            key,
-            at: Pos::default(),
-            value,
-        };
+        let member = |(key, value)| Member { key, at: Pos::default(), value };
         Self::new(Kind::Object(members.into_iter().map(member).collect()))
     }
 
@@ -115,10 +108,7 @@ impl Json {
     #[must_use]
     pub fn get(&self, name: &str) -> Option<&Self> {
         let members = self.as_object()?;
-        members
-            .iter()
-            .rfind(|member| member.key == name)
-            .map(|member| &member.value)
+        members.iter().rfind(|member| member.key == name).map(|member| &member.value)
     }
 
     pub fn get_mut(&mut self, name: &str) -> Option<&mut Self> {
@@ -217,12 +207,7 @@ impl Json {
     /// An error about this value.
     #[must_use]
     pub fn error(&self, path: &Path, message: Message) -> JsonError {
-        JsonError {
-            message,
-            path: path.to_string(),
-            line: self.at.line,
-            column: self.at.column,
-        }
+        JsonError { message, path: path.to_string(), line: self.at.line, column: self.at.column }
     }
 }
 
@@ -259,12 +244,7 @@ impl PartialEq for Member {
 impl JsonError {
     /// An error about a whole document, without a position.
     pub fn of_document(message: Message) -> Self {
-        Self {
-            message,
-            path: Path::root().to_string(),
-            line: 0,
-            column: 0,
-        }
+        Self { message, path: Path::root().to_string(), line: 0, column: 0 }
     }
 
     /// Whether the document exceeds a limit of this reader, although it may be valid.
@@ -275,12 +255,7 @@ impl JsonError {
 
 impl fmt::Display for JsonError {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self {
-            message,
-            path,
-            line,
-            column,
-        } = self;
+        let Self { message, path, line, column } = self;
         let message = Message::new(keys::JSON_ERROR_WITH_PLACE)
             .with("message", message.text())
             .with("path", path.as_str())

@@ -99,10 +99,7 @@ fn new_line(out: &mut String, indent: Option<usize>) {
 }
 
 fn write_string(out: &mut String, text: &str) {
-    if text
-        .bytes()
-        .any(|byte| matches!(byte, b'"' | b'\\' | ..0x20))
-    {
+    if text.bytes().any(|byte| matches!(byte, b'"' | b'\\' | ..0x20)) {
         out.push_str(&serde_json::Value::from(text).to_string());
     } else {
         out.extend(["\"", text, "\""]);

@@ -18,11 +18,7 @@ impl Locale {
     /// Selects the locale for a language tag such as `zh-CN`. Unsupported languages get English.
     #[must_use]
     pub fn from_tag(tag: &str) -> Self {
-        if tag.starts_with("zh") {
-            Self::Chinese
-        } else {
-            Self::English
-        }
+        if tag.starts_with("zh") { Self::Chinese } else { Self::English }
     }
 
     /// The language tag: `en` or `zh`.

@@ -28,20 +28,12 @@ impl Key {
     /// Creates the key of a message that `translations` has. The generated constants use it.
     #[must_use]
     pub const fn within(translations: Parts, catalogue: Catalogue, id: &'static str) -> Self {
-        Self {
-            id,
-            catalogue,
-            source: Source(translations),
-            part: None,
-        }
+        Self { id, catalogue, source: Source(translations), part: None }
     }
 
     pub(super) fn part(self, part: Part) -> Option<Self> {
         let texts = self.source.0(self.catalogue)?;
-        texts.has_part(self.id, part).then_some(Self {
-            part: Some(part),
-            ..self
-        })
+        texts.has_part(self.id, part).then_some(Self { part: Some(part), ..self })
     }
 
     /// Formats the message. A key that the catalogue lacks is shown as its id.
@@ -55,10 +47,7 @@ impl Key {
 
 impl fmt::Debug for Key {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        out.debug_struct("Key")
-            .field("id", &self.id)
-            .field("catalogue", &self.catalogue)
-            .finish()
+        out.debug_struct("Key").field("id", &self.id).field("catalogue", &self.catalogue).finish()
     }
 }
 

@@ -67,11 +67,7 @@ impl Message {
     /// Creates a message without arguments.
     #[must_use]
     pub fn new(key: Key) -> Self {
-        Self {
-            key,
-            args: Vec::new(),
-            locale: Locale::English,
-        }
+        Self { key, args: Vec::new(), locale: Locale::English }
     }
 
     /// Adds one argument.
@@ -84,10 +80,7 @@ impl Message {
     /// The message with this key and the same arguments.
     #[must_use]
     pub fn reworded(&self, key: Key) -> Self {
-        Self {
-            key,
-            ..self.clone()
-        }
+        Self { key, ..self.clone() }
     }
 
     /// Adds a list of names as an argument. With an empty list there is nothing to say.
@@ -99,10 +92,7 @@ impl Message {
     /// One part of the message with the same arguments, if it has that part.
     #[must_use]
     pub fn part(&self, part: Part) -> Option<Self> {
-        Some(Self {
-            key: self.key.part(part)?,
-            ..self.clone()
-        })
+        Some(Self { key: self.key.part(part)?, ..self.clone() })
     }
 
     /// The locale of [`Self::text`].
@@ -216,19 +206,7 @@ mod tests {
 
     #[test]
     fn numbers_are_grouped_by_thousands() {
-        let shown: Vec<_> = [0, 999, 1000, 1_234_567, u64::MAX]
-            .into_iter()
-            .map(grouped)
-            .collect();
-        assert_eq!(
-            shown,
-            [
-                "0",
-                "999",
-                "1,000",
-                "1,234,567",
-                "18,446,744,073,709,551,615"
-            ]
-        );
+        let shown: Vec<_> = [0, 999, 1000, 1_234_567, u64::MAX].into_iter().map(grouped).collect();
+        assert_eq!(shown, ["0", "999", "1,000", "1,234,567", "18,446,744,073,709,551,615"]);
     }
 }

@@ -37,20 +37,12 @@ pub fn with_whole_texts(source: &str, locale: Locale) -> String {
     let (mut lines, mut whole) = (source.lines(), String::with_capacity(source.len()));
     while let Some(line) = lines.next() {
         whole += line;
-        if let Some(id) = line
-            .strip_suffix(" =")
-            .filter(|id| !id.starts_with([' ', '#']))
-        {
-            let own = lines
-                .clone()
-                .take_while(|line| line.starts_with([' ', '}']));
+        if let Some(id) = line.strip_suffix(" =").filter(|id| !id.starts_with([' ', '#'])) {
+            let own = lines.clone().take_while(|line| line.starts_with([' ', '}']));
             let parts =
                 own.filter_map(|line| Some(line.strip_prefix("    .")?.split_once(" =")?.0));
             let references = parts.filter(|part| *part != "either").map(|part| {
-                format!(
-                    "{{ {id}.{part} }}{}",
-                    if part == "or" { full_stop } else { "" }
-                )
+                format!("{{ {id}.{part} }}{}", if part == "or" { full_stop } else { "" })
             });
             whole += &Vec::from_iter(references).join(space);
         }

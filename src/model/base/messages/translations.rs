@@ -27,10 +27,7 @@ impl Translations {
     /// Wraps the sources without parsing them.
     #[must_use]
     pub const fn new(english: &'static str, chinese: &'static str) -> Self {
-        Self {
-            english: (english, OnceLock::new()),
-            chinese: (chinese, OnceLock::new()),
-        }
+        Self { english: (english, OnceLock::new()), chinese: (chinese, OnceLock::new()) }
     }
 
     /// Formats the message `id`, or returns `None` if there is no such message.
@@ -62,10 +59,7 @@ impl Translations {
     /// Like [`Self::format`], but keeps text arguments separate so that a caller can style them.
     #[must_use]
     pub fn segments(&self, id: &str, locale: Locale, args: &[(&str, Arg)]) -> Option<Vec<Segment>> {
-        let mut writer = SegmentWriter {
-            args,
-            segments: Vec::new(),
-        };
+        let mut writer = SegmentWriter { args, segments: Vec::new() };
         self.write(&mut writer, id, None, locale, args)?;
         Some(writer.segments)
     }
@@ -95,9 +89,7 @@ impl Translations {
             .map(|(name, value)| (*name, fluent_value(name, value, locale)))
             .collect();
         // Resolver errors need no handling: Fluent shows the unresolved name in the text.
-        bundle
-            .write_pattern(out, pattern, Some(&args), &mut Vec::new())
-            .ok()
+        bundle.write_pattern(out, pattern, Some(&args), &mut Vec::new()).ok()
     }
 
     fn bundle(&self, locale: Locale) -> &Bundle {

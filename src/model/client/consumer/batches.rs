@@ -51,11 +51,7 @@ pub fn longest_batch(interval: Millis, percent: u32) -> Millis {
 
 impl Batches {
     pub(super) fn new(consumer: &str, percent: u32) -> Self {
-        Self {
-            percent: percent.min(100),
-            seed: xxh64(consumer.as_bytes()),
-            cycle: None,
-        }
+        Self { percent: percent.min(100), seed: xxh64(consumer.as_bytes()), cycle: None }
     }
 
     pub(super) fn longest(&self, interval: Millis) -> Millis {
@@ -93,11 +89,7 @@ impl Batches {
                 *end = elapsed;
             }
         }
-        Cycle {
-            first,
-            interval,
-            ends,
-        }
+        Cycle { first, interval, ends }
     }
 }
 
@@ -122,11 +114,7 @@ impl Batch {
     pub(super) const fn regular(first: Millis, interval: Millis, at: Millis) -> Self {
         let index = at.saturating_sub(first) / interval;
         let start = first + index * interval;
-        Self {
-            start,
-            end: start + interval,
-            is_odd: index % 2 == 1,
-        }
+        Self { start, end: start + interval, is_odd: index % 2 == 1 }
     }
 }
 
@@ -147,9 +135,6 @@ mod tests {
         }
         lengths.sort();
         assert!((700..800).contains(&lengths[0]), "{lengths:?}");
-        assert!(
-            (1_200..=1_300).contains(lengths.last().unwrap()),
-            "{lengths:?}"
-        );
+        assert!((1_200..=1_300).contains(lengths.last().unwrap()), "{lengths:?}");
     }
 }

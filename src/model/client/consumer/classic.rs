@@ -22,17 +22,12 @@ impl Consumer {
     pub(super) fn revoke_before_join(&mut self, now: Millis) {
         let subscribed = self.subscription();
         let stays = self.is_cooperative() && self.generation > NO_GENERATION;
-        let revoked = self
-            .held
-            .keep(|partition| stays && subscribed.contains(&partition.topic));
+        let revoked = self.held.keep(|partition| stays && subscribed.contains(&partition.topic));
         // A consumer without a generation has lost its partitions, which takes no time.
         if self.generation > NO_GENERATION {
             self.call_listener(now, revoked.len(), Vec::new());
         }
-        self.emit_revoked(
-            EventContext::new(now, Trigger::Join, rules::REJOINS),
-            revoked,
-        );
+        self.emit_revoked(EventContext::new(now, Trigger::Join, rules::REJOINS), revoked);
     }
 
     pub(super) fn join_request(&mut self, cluster: &ClusterMetadata<'_>) -> Request {
@@ -143,10 +138,7 @@ impl Consumer {
             .into_iter()
             .flat_map(|(topic, partitions)| Partition::of_topic(Arc::from(topic), partitions));
         let assigned: Vec<Partition> = assigned.collect();
-        if !assigned
-            .iter()
-            .all(|partition| self.accepts(&partition.topic))
-        {
+        if !assigned.iter().all(|partition| self.accepts(&partition.topic)) {
             return self.reject_assignment(&assigned, context);
         }
         let revokes = self.apply_assignment(&assigned, context);

@@ -71,10 +71,7 @@ impl Consumer {
             }
             self.terminate(
                 Termination::Dead,
-                EventContext {
-                    because,
-                    ..EventContext::external(now)
-                },
+                EventContext { because, ..EventContext::external(now) },
             );
         }
         outbox

@@ -20,11 +20,7 @@ impl Consumer {
         if cluster.now < self.retry_at || self.awaits(&RequestPurpose::Coordinator) {
             return None;
         }
-        let named = self
-            .settings
-            .bootstrap
-            .as_ref()
-            .filter(|_| !self.is_bootstrapped);
+        let named = self.settings.bootstrap.as_ref().filter(|_| !self.is_bootstrapped);
         let live = cluster.brokers.live_brokers();
         let mut others = live.iter();
         let other = others.find(|broker| Some(*broker) != self.unresponsive_broker.as_ref());
@@ -56,9 +52,8 @@ impl Consumer {
             }
             None => {
                 let mut errors = found.iter().map(|coordinator| coordinator.error_code);
-                self.last_error = errors
-                    .find(|error| *error != ErrorCode::None)
-                    .or(self.last_error);
+                self.last_error =
+                    errors.find(|error| *error != ErrorCode::None).or(self.last_error);
                 self.retry_at = cluster.now + RETRY_BACKOFF_MS;
             }
         }
@@ -93,10 +88,7 @@ impl Consumer {
         }
         self.member.sent = SentFields::default();
         // An interrupted rebalance restarts from JoinGroup.
-        if matches!(
-            self.next,
-            RebalanceStep::Joined { .. } | RebalanceStep::Sync(_)
-        ) {
+        if matches!(self.next, RebalanceStep::Joined { .. } | RebalanceStep::Sync(_)) {
             self.next = RebalanceStep::Join;
         }
         if let Some(by) = self.coordinator.take() {
@@ -114,7 +106,5 @@ pub(super) fn broker_of(
     let found = found.first()?;
     let has_node_id = |broker: &Arc<str>| node_id(broker).parse() == Ok(found.node_id);
     let brokers = cluster.brokers.all_brokers().into_iter();
-    brokers
-        .filter(|_| found.error_code == ErrorCode::None)
-        .find(has_node_id)
+    brokers.filter(|_| found.error_code == ErrorCode::None).find(has_node_id)
 }

@@ -34,11 +34,7 @@ pub(super) enum Trigger {
 
 impl EventContext {
     pub(super) const fn new(now: Millis, because: Trigger, rule: &'static RuleRef) -> Self {
-        Self {
-            now,
-            because,
-            rule: RuleId::Coordinator(rule),
-        }
+        Self { now, because, rule: RuleId::Coordinator(rule) }
     }
 
     pub(super) const fn with_rule(self, rule: &'static RuleRef) -> Self {
@@ -46,11 +42,7 @@ impl EventContext {
     }
 
     pub(super) const fn external(now: Millis) -> Self {
-        Self {
-            now,
-            because: Trigger::Command,
-            rule: RuleId::Outside,
-        }
+        Self { now, because: Trigger::Command, rule: RuleId::Outside }
     }
 }
 
@@ -74,9 +66,9 @@ impl Consumer {
             what,
             because: match context.because {
                 Trigger::Command => Cause::Command,
-                Trigger::Response(number) => Cause::Request {
-                    request: request_name(&self.id, number),
-                },
+                Trigger::Response(number) => {
+                    Cause::Request { request: request_name(&self.id, number) }
+                }
                 Trigger::Join => Cause::Join,
                 Trigger::Timer(timer) => Cause::Timer { timer },
             },

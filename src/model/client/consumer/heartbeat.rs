@@ -57,10 +57,7 @@ impl Consumer {
         let owned = self.member.current.clone().unwrap_or_default();
         let (settings, sent) = (&self.settings, &mut self.member.sent);
         // An empty pattern removes the one that was sent before.
-        let regex = settings
-            .regex
-            .clone()
-            .or_else(|| sent.regex.as_ref().map(|_| Arc::default()));
+        let regex = settings.regex.clone().or_else(|| sent.regex.as_ref().map(|_| Arc::default()));
         Request::ConsumerGroupHeartbeat(ConsumerGroupHeartbeat {
             group_id: settings.group.clone(),
             member_id: self.member_id.clone(),

@@ -9,20 +9,14 @@ use crate::protocol::event::EventKind;
 impl Consumer {
     /// Terminates a consumer whose settings make Java's constructor throw.
     pub(super) fn check_settings(&mut self, now: Millis) {
-        let (value, session_timeout_ms) = (
-            self.settings.heartbeat_interval_ms,
-            self.settings.session_timeout_ms,
-        );
+        let (value, session_timeout_ms) =
+            (self.settings.heartbeat_interval_ms, self.settings.session_timeout_ms);
         if value >= session_timeout_ms {
             let context = EventContext::new(now, Trigger::Command, rules::INVALID_SETTINGS);
             let setting = "heartbeat.interval.ms";
             self.emit(
                 context,
-                EventKind::ClientMisconfigured {
-                    setting,
-                    value,
-                    session_timeout_ms,
-                },
+                EventKind::ClientMisconfigured { setting, value, session_timeout_ms },
             );
             self.terminate(Termination::Dead, context);
         }

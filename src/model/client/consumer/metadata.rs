@@ -37,10 +37,7 @@ impl Consumer {
         (self.settings.topics, self.settings.regex) = (None, Some(regex.clone()));
         (self.subscribed_at, self.missing_topics) = (cluster.now, Vec::new());
         self.set_compiled_regex(compiled);
-        self.emit(
-            EventContext::external(cluster.now),
-            EventKind::ClientSubscribed,
-        );
+        self.emit(EventContext::external(cluster.now), EventKind::ClientSubscribed);
         if self.is_classic() {
             self.update_metadata(cluster, Trigger::Command);
             self.rejoin_if_outdated();
@@ -55,9 +52,7 @@ impl Consumer {
 
     fn match_regex(&mut self) {
         let topics = self.topics.keys().filter(|topic| {
-            self.compiled_regex
-                .as_ref()
-                .is_some_and(|regex| regex.is_match(topic))
+            self.compiled_regex.as_ref().is_some_and(|regex| regex.is_match(topic))
         });
         self.regex_matches = topics.cloned().collect();
     }
@@ -78,10 +73,7 @@ impl Consumer {
 
     /// Returns all partitions of the subscribed topics, or none if the consumer has terminated.
     pub fn subscribed_partitions(&self) -> Vec<Partition> {
-        let topics = self
-            .subscription()
-            .into_iter()
-            .filter(|_| self.end.is_none());
+        let topics = self.subscription().into_iter().filter(|_| self.end.is_none());
         let partitions = topics.flat_map(|topic| partitions_of(&topic, &self.topics));
         partitions.collect()
     }
@@ -106,11 +98,7 @@ impl Consumer {
 
     /// Returns whether this is a classic group's leader that has yet to learn of added partitions.
     pub fn lacks_partitions(&self, topics: &Topics) -> bool {
-        let mut assigned = self
-            .assigned_partition_counts
-            .as_deref()
-            .into_iter()
-            .flatten();
+        let mut assigned = self.assigned_partition_counts.as_deref().into_iter().flatten();
         self.end.is_none() && assigned.any(|(topic, count)| topics.get(topic) > Some(count))
     }
 

@@ -302,9 +302,7 @@ impl Consumer {
     /// Returns the heartbeat interval. Under the consumer protocol, the coordinator sets it.
     #[must_use]
     pub fn heartbeat_interval_ms(&self) -> u32 {
-        self.member
-            .heartbeat_interval_ms
-            .unwrap_or(self.settings.heartbeat_interval_ms)
+        self.member.heartbeat_interval_ms.unwrap_or(self.settings.heartbeat_interval_ms)
     }
 
     /// Returns what is paused, and the virtual time of the last poll.

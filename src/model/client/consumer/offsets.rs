@@ -72,12 +72,7 @@ impl Consumer {
         let coordinator = self.coordinator.clone()?;
         self.generation = NO_GENERATION;
         let commit = self.commit_request(&offsets);
-        Some(self.send(
-            now,
-            &coordinator,
-            commit,
-            RequestPurpose::AutoCommit(offsets),
-        ))
+        Some(self.send(now, &coordinator, commit, RequestPurpose::AutoCommit(offsets)))
     }
 
     /// Begins an [`AwaitedCommit`]. Without auto-commit or positions, it is done at once.
@@ -94,16 +89,13 @@ impl Consumer {
 
     /// Returns whether the awaited commit has succeeded, failed for good or timed out.
     pub(super) fn has_committed(&self, now: Millis) -> bool {
-        self.awaited_commit
-            .is_none_or(|commit| commit.is_done || now >= commit.deadline)
+        self.awaited_commit.is_none_or(|commit| commit.is_done || now >= commit.deadline)
     }
 
     /// Returns when the awaited commit, if there is one, next needs work.
     pub(super) fn awaited_commit_deadline(&self, now: Millis) -> Option<Millis> {
         let commit = self.awaited_commit?;
-        let is_sent = commit
-            .request
-            .is_some_and(|number| self.is_in_flight(number));
+        let is_sent = commit.request.is_some_and(|number| self.is_in_flight(number));
         Some(match commit.is_done {
             true => now,
             false if is_sent || self.coordinator.is_none() => commit.deadline,
@@ -166,8 +158,7 @@ impl Consumer {
             || !self.has_committed(now)
             || self.queued_commit.is_some()
             || self.awaits_auto_commit();
-        self.next_poll(self.commit_at.max(now))
-            .filter(|_| !is_blocked)
+        self.next_poll(self.commit_at.max(now)).filter(|_| !is_blocked)
     }
 
     /// Takes the positions for a periodic commit, if one is due. `CommitRequestManager.maybeAutoCommitAsync`
@@ -254,24 +245,14 @@ impl Consumer {
 
     /// Asks for the committed offsets of the partitions that have no position.
     fn fetch_request(&self) -> Request {
-        let topics = grouped(
-            self.held
-                .unknown()
-                .map(|one| (one.topic.clone(), one.partition)),
-        );
-        let topics = topics
-            .into_iter()
-            .map(|(name, partitions)| api::Topic { name, partitions });
+        let topics = grouped(self.held.unknown().map(|one| (one.topic.clone(), one.partition)));
+        let topics = topics.into_iter().map(|(name, partitions)| api::Topic { name, partitions });
         Request::OffsetFetch(api::OffsetFetch {
             groups: vec![FetchedGroup {
                 group_id: self.settings.group.clone(),
                 topics: Some(topics.collect()),
                 member_id: (!self.is_classic()).then(|| self.member_id.clone()),
-                member_epoch: if self.is_classic() {
-                    -1
-                } else {
-                    self.generation
-                },
+                member_epoch: if self.is_classic() { -1 } else { self.generation },
             }],
             require_stable: true,
         })

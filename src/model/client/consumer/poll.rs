@@ -14,8 +14,7 @@ impl Consumer {
             return Vec::from_iter(self.transact(cluster));
         }
         self.finish_listener(cluster.now);
-        self.batches
-            .prepare(self.polls_since, self.settings.poll_ms.into());
+        self.batches.prepare(self.polls_since, self.settings.poll_ms.into());
         self.expire_requests(cluster.now);
         self.refresh(cluster);
         let mut outbox = self.continue_close(cluster.now);
@@ -91,22 +90,17 @@ impl Consumer {
     fn classic_deadline(&self, now: Millis) -> Option<Millis> {
         self.coordinator.as_ref()?;
         let poll_timeout = self.poll_deadline(now).filter(|_| self.sends_heartbeats());
-        let heartbeat = self
-            .sends_heartbeats()
-            .then(|| self.heartbeat_at.min(self.session_expires_at));
-        [poll_timeout, heartbeat, self.next_rebalance_step(now)]
-            .into_iter()
-            .flatten()
-            .min()
+        let heartbeat =
+            self.sends_heartbeats().then(|| self.heartbeat_at.min(self.session_expires_at));
+        [poll_timeout, heartbeat, self.next_rebalance_step(now)].into_iter().flatten().min()
     }
 
     /// Returns the interval of a member's heartbeats or auto-commits, whichever is shorter. `None`
     /// if it sends none or is about to leave.
     pub(in crate::client) fn steady_interval(&self, now: Millis) -> Option<Millis> {
         let settings = &self.settings;
-        let commits = settings
-            .auto_commit_interval_ms
-            .map_or(u32::MAX, |ms| ms.max(settings.poll_ms));
+        let commits =
+            settings.auto_commit_interval_ms.map_or(u32::MAX, |ms| ms.max(settings.poll_ms));
         (!self.is_inactive() && self.sends_heartbeats() && self.poll_deadline(now).is_none())
             .then(|| interval(self.heartbeat_interval_ms().min(commits)))
     }

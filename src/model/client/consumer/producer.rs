@@ -72,21 +72,14 @@ impl Producer {
         index: u32,
         cluster: &ClusterMetadata<'_>,
     ) -> Self {
-        let emulates_coordinator = cluster
-            .brokers
-            .marker_partition(&transactional_id)
-            .is_some();
+        let emulates_coordinator = cluster.brokers.marker_partition(&transactional_id).is_some();
         Self {
             transactional_id,
             id: FIRST_PRODUCER_ID + i64::from(index),
             epoch: 0,
             emulates_coordinator,
             coordinator: None,
-            next: if emulates_coordinator {
-                TransactionStep::Begin
-            } else {
-                TransactionStep::Init
-            },
+            next: if emulates_coordinator { TransactionStep::Begin } else { TransactionStep::Init },
             at: cluster.now,
             open: None,
             is_fenced: false,
@@ -102,10 +95,7 @@ impl Producer {
     fn overdue_at(&self, timeout_ms: u32) -> Option<Millis> {
         let open = self.open.as_ref().filter(|_| self.emulates_coordinator)?;
         let end = open.since.saturating_add(timeout_ms.into());
-        Some(
-            end.div_ceil(ABORT_CHECK_INTERVAL_MS)
-                .saturating_mul(ABORT_CHECK_INTERVAL_MS),
-        )
+        Some(end.div_ceil(ABORT_CHECK_INTERVAL_MS).saturating_mul(ABORT_CHECK_INTERVAL_MS))
     }
 
     fn identity(&self) -> api::Producer {
@@ -139,8 +129,7 @@ impl Consumer {
             return None;
         }
         (producer.next, producer.at) = (TransactionStep::End(false), cluster.now);
-        self.in_flight
-            .retain(|open| open.purpose != RequestPurpose::Transaction);
+        self.in_flight.retain(|open| open.purpose != RequestPurpose::Transaction);
         self.transact(cluster)
     }
 
@@ -172,10 +161,7 @@ impl Consumer {
         if is_lost && has_request && !self.is_inactive() {
             // A real transaction coordinator would respond with PRODUCER_FENCED.
             let because = Trigger::Timer(Timer::Transaction);
-            self.terminate(
-                Termination::Fenced,
-                EventContext::new(now, because, rules::TRANSACTS),
-            );
+            self.terminate(Termination::Fenced, EventContext::new(now, because, rules::TRANSACTS));
         }
         let (broker, request) = request?;
         // The application does not consume while it commits.
@@ -262,11 +248,7 @@ impl Consumer {
     fn transaction(&self, now: Millis) -> Option<Transaction> {
         let offsets = self.held.offsets(now);
         let begins = self.is_settled() && self.polls(now) && !offsets.is_empty();
-        begins.then(|| Transaction {
-            since: now,
-            who: self.identity(),
-            offsets,
-        })
+        begins.then(|| Transaction { since: now, who: self.identity(), offsets })
     }
 
     /// Returns whether the consumer has its assignment and no rebalance is pending.

@@ -25,10 +25,7 @@ pub(super) enum RebalanceStep {
     /// Commit, revoke and send JoinGroup.
     Join,
     /// Read the JoinGroup response. The heartbeat thread is off, so only `poll` can.
-    Joined {
-        request: u64,
-        response: Box<JoinGroupResponse>,
-    },
+    Joined { request: u64, response: Box<JoinGroupResponse> },
     /// Send SyncGroup. On the leader, this holds all members' assignments.
     Sync(Vec<(Arc<str>, Bytes)>),
     /// Apply the assignment.
@@ -87,10 +84,7 @@ impl Consumer {
             let outbound = match self.next.clone() {
                 RebalanceStep::Idle => return None,
                 RebalanceStep::Join => self.join(&coordinator, cluster),
-                RebalanceStep::Joined {
-                    request,
-                    response: joined,
-                } => {
+                RebalanceStep::Joined { request, response: joined } => {
                     self.on_join_response(&joined, cluster, response(request));
                     None
                 }
@@ -98,11 +92,7 @@ impl Consumer {
                     let sync = self.sync_request(assignments);
                     Some(self.send(now, &coordinator, sync, RequestPurpose::Sync))
                 }
-                RebalanceStep::Synced {
-                    request,
-                    assignment,
-                    rejoins,
-                } => {
+                RebalanceStep::Synced { request, assignment, rejoins } => {
                     self.on_sync_response(&assignment, response(request));
                     if rejoins {
                         self.next.request_rejoin();

@@ -87,11 +87,7 @@ impl Consumer {
             if self.member.left_while_busy.take().is_some() && self.next_poll_event(now) == now {
                 outbox.extend(self.commit_without_epoch(now));
             }
-            self.rejoin(EventContext::new(
-                now,
-                Trigger::Join,
-                rules::LOSES_PARTITIONS,
-            ));
+            self.rejoin(EventContext::new(now, Trigger::Join, rules::LOSES_PARTITIONS));
         }
         while self.next_reconciliation_step(now) == Some(now) {
             outbox.extend(self.reconcile(cluster));
@@ -132,27 +128,16 @@ impl Consumer {
             return poll;
         }
         // The poll timer does not wake Java's network thread. Usually the next heartbeat does.
-        let poll_timeout = self
-            .poll_timer_deadline(now)
-            .map(|at| at + NETWORK_WAIT_MAX_MS);
-        [
-            poll,
-            poll_timeout,
-            self.next_late_poll(now),
-            self.next_group_heartbeat(),
-        ]
-        .into_iter()
-        .flatten()
-        .min()
+        let poll_timeout = self.poll_timer_deadline(now).map(|at| at + NETWORK_WAIT_MAX_MS);
+        [poll, poll_timeout, self.next_late_poll(now), self.next_group_heartbeat()]
+            .into_iter()
+            .flatten()
+            .min()
     }
 
     /// Returns the poll at which a member that has left gives up its partitions.
     fn next_rejoin(&self, now: Millis) -> Option<Millis> {
-        self.next_poll(
-            self.member
-                .left_while_busy
-                .map_or(now, |at| now.max(at + 1)),
-        )
+        self.next_poll(self.member.left_while_busy.map_or(now, |at| now.max(at + 1)))
     }
 
     pub(super) fn on_target_assignment(&mut self, target: &TopicPartitions, context: EventContext) {
@@ -293,20 +278,14 @@ impl Consumer {
         }
         let is_static = self.settings.instance.is_some();
         self.transition(MemberState::PrepareLeaving, context);
-        self.generation = if is_static && leaves != Some(true) {
-            STATIC_LEAVE_EPOCH
-        } else {
-            LEAVE_EPOCH
-        };
+        self.generation =
+            if is_static && leaves != Some(true) { STATIC_LEAVE_EPOCH } else { LEAVE_EPOCH };
         self.transition(MemberState::Leaving, context);
         self.transition(next, context);
-        let coordinator = self
-            .coordinator
-            .clone()
-            .filter(|_| is_static || leaves != Some(false))?;
+        let coordinator =
+            self.coordinator.clone().filter(|_| is_static || leaves != Some(false))?;
         self.member.current = None;
-        self.in_flight
-            .retain(|request| request.purpose != RequestPurpose::GroupHeartbeat);
+        self.in_flight.retain(|request| request.purpose != RequestPurpose::GroupHeartbeat);
         self.emit(context, EventKind::ClientLeft);
         let request = self.group_heartbeat_request();
         Some(self.send(context.now, &coordinator, request, RequestPurpose::Leave))

@@ -89,15 +89,11 @@ impl Consumer {
     }
 
     pub(super) fn awaits(&self, purpose: &RequestPurpose) -> bool {
-        self.in_flight
-            .iter()
-            .any(|in_flight| in_flight.purpose == *purpose)
+        self.in_flight.iter().any(|in_flight| in_flight.purpose == *purpose)
     }
 
     pub(super) fn is_in_flight(&self, number: u64) -> bool {
-        self.in_flight
-            .iter()
-            .any(|request| request.number == number)
+        self.in_flight.iter().any(|request| request.number == number)
     }
 
     /// Returns whether a request is in flight on the connection to the coordinator. Lookups and
@@ -127,11 +123,8 @@ impl Consumer {
 
     /// Treats a timed-out request as a closed connection.
     pub(super) fn expire_requests(&mut self, now: Millis) {
-        if let Some(late) = self
-            .in_flight
-            .iter()
-            .find(|in_flight| in_flight.expires <= now)
-            .cloned()
+        if let Some(late) =
+            self.in_flight.iter().find(|in_flight| in_flight.expires <= now).cloned()
         {
             let context = EventContext::new(
                 now,
@@ -154,10 +147,7 @@ impl Consumer {
         response: &Response,
         cluster: &ClusterMetadata<'_>,
     ) {
-        let Some(at) = self
-            .in_flight
-            .iter()
-            .position(|in_flight| in_flight.number == number)
+        let Some(at) = self.in_flight.iter().position(|in_flight| in_flight.number == number)
         else {
             return;
         };
@@ -260,10 +250,9 @@ impl Consumer {
         let is_stale = in_flight.membership != (self.member_id.clone(), self.generation);
         let is_membership_error = match error {
             ErrorCode::UnknownMemberId | ErrorCode::IllegalGeneration => true,
-            ErrorCode::FencedInstanceId => !matches!(
-                in_flight.purpose,
-                RequestPurpose::Join | RequestPurpose::Sync
-            ),
+            ErrorCode::FencedInstanceId => {
+                !matches!(in_flight.purpose, RequestPurpose::Join | RequestPurpose::Sync)
+            }
             _ => false,
         };
         // Ignore membership errors that refer to an earlier member id or generation.

@@ -51,10 +51,7 @@ impl Broker {
 impl Transaction {
     fn add_partitions(&mut self, topics: &[Topic<i32>]) {
         for topic in topics {
-            let known = self
-                .partitions
-                .iter()
-                .position(|known| *known.topic == *topic.name);
+            let known = self.partitions.iter().position(|known| *known.topic == *topic.name);
             let at = known.unwrap_or(self.partitions.len());
             if known.is_none() {
                 self.partitions.push(TopicPartitions {

@@ -31,12 +31,7 @@ impl Broker {
         let is_own = self.accepts(id);
         let error_code = if !is_own && context.env.design.read_filter == ReadFilter::On {
             ErrorCode::NotCoordinator
-        } else if is_own
-            && self
-                .offsets
-                .prepare(context, id, CacheUse::Describe)
-                .is_err()
-        {
+        } else if is_own && self.offsets.prepare(context, id, CacheUse::Describe).is_err() {
             ErrorCode::CoordinatorLoadInProgress
         } else {
             ErrorCode::None
@@ -61,12 +56,8 @@ impl Broker {
                 None if is_shown => State::Empty.as_str(),
                 None => "",
             },
-            protocol_type: group
-                .map(|group| group.protocol_type.clone())
-                .unwrap_or_default(),
-            protocol_data: group
-                .map(|group| group.protocol.clone())
-                .unwrap_or_default(),
+            protocol_type: group.map(|group| group.protocol_type.clone()).unwrap_or_default(),
+            protocol_data: group.map(|group| group.protocol.clone()).unwrap_or_default(),
             members: members.collect(),
         }
     }

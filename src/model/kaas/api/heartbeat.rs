@@ -55,10 +55,7 @@ impl GroupContext<'_, '_> {
         let Some(member) = self.group.members.get_mut(id).map(Arc::make_mut) else {
             return;
         };
-        let due = || TimerKind::Session {
-            group: self.id.clone(),
-            member: id.clone(),
-        };
+        let due = || TimerKind::Session { group: self.id.clone(), member: id.clone() };
         let timeout = member.session_timeout_ms;
         let deadline = self.context.now + u64::from(timeout);
         let moved = self.context.out.timers.reschedule(member.session, deadline);

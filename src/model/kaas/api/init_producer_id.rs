@@ -47,23 +47,17 @@ impl Broker {
         };
         let mut open = self.open(context, id)?;
         let known = open.slot.entries.get(&**id).cloned();
-        let is_open = known
-            .as_ref()
-            .is_some_and(|entry| entry.state == TransactionState::Ongoing);
+        let is_open = known.as_ref().is_some_and(|entry| entry.state == TransactionState::Ongoing);
         let mut entry = match known {
-            Some(entry) if entry.epoch < i16::MAX => Transaction {
-                epoch: entry.epoch + 1,
-                ..entry
-            },
-            Some(entry) => Transaction {
-                producer_id: self.new_producer_id(context),
-                epoch: 0,
-                ..entry
-            },
-            None => Transaction {
-                producer_id: self.new_producer_id(context),
-                ..Transaction::default()
-            },
+            Some(entry) if entry.epoch < i16::MAX => {
+                Transaction { epoch: entry.epoch + 1, ..entry }
+            }
+            Some(entry) => {
+                Transaction { producer_id: self.new_producer_id(context), epoch: 0, ..entry }
+            }
+            None => {
+                Transaction { producer_id: self.new_producer_id(context), ..Transaction::default() }
+            }
         };
         entry.timeout_ms = request.transaction_timeout_ms;
         let given = (entry.producer_id, entry.epoch);

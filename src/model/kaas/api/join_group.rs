@@ -69,15 +69,9 @@ impl GroupContext<'_, '_> {
         self.rebalance_on_join(is_new);
         let request = request.correlation_id.clone();
         let api = ApiKey::JoinGroup;
-        let parked = EventKind::Parked {
-            request: request.name.clone(),
-            api,
-        };
+        let parked = EventKind::Parked { request: request.name.clone(), api };
         self.emit(parked, rules::JOIN);
-        self.group.joins.push(PendingRequest {
-            member: id,
-            request,
-        });
+        self.group.joins.push(PendingRequest { member: id, request });
         let waiting = u64_of(self.group.joins.len());
         if self.group.generation > 0 && waiting >= u64_of(self.group.members.len()) {
             self.complete_join_phase(false);
@@ -92,10 +86,7 @@ impl GroupContext<'_, '_> {
         let known = self.group.members.get(id).map(|member| member.session);
         self.context.out.timers.cancel(known);
         let session_timeout_ms = timeout_or_default(body.session_timeout_ms);
-        let due = TimerKind::Session {
-            group: self.id.clone(),
-            member: id.clone(),
-        };
+        let due = TimerKind::Session { group: self.id.clone(), member: id.clone() };
         let member = Member {
             instance: body.group_instance_id.clone(),
             client_id: request.client_id.clone(),
@@ -133,10 +124,7 @@ impl GroupContext<'_, '_> {
     }
 
     fn extend_initial_delay(&mut self) {
-        let rest = self
-            .group
-            .initial_delay_deadline
-            .saturating_sub(self.context.now);
+        let rest = self.group.initial_delay_deadline.saturating_sub(self.context.now);
         let wait = INITIAL_DELAY_MS.min(u32::try_from(rest).unwrap_or(u32::MAX));
         self.reset_join_timer(wait);
         let by: Millis = self.context.now + u64::from(wait);
@@ -145,12 +133,7 @@ impl GroupContext<'_, '_> {
 
     /// Fails the pending JoinGroup of a removed member.
     pub(crate) fn reject_join(&mut self, waiting: PendingRequest, rule: &'static RuleRef) {
-        self.respond(
-            &waiting.request,
-            removed_member_response(&waiting.member),
-            rule,
-            Vec::new(),
-        );
+        self.respond(&waiting.request, removed_member_response(&waiting.member), rule, Vec::new());
     }
 }
 

@@ -24,17 +24,14 @@ impl Broker {
         let (to, group) = (&request.correlation_id, &body.group_id);
         let (error_code, rule) = if !self.accepts(group) {
             (ErrorCode::NotCoordinator, rules::COORDINATES)
-        } else if self.with_group(context, group, |handler| {
-            handler.leave(to, request.version, body)
-        }) {
+        } else if self
+            .with_group(context, group, |handler| handler.leave(to, request.version, body))
+        {
             return;
         } else {
             (ErrorCode::None, rules::LEAVE_GROUP)
         };
-        let response = Response::LeaveGroup(LeaveGroupResponse {
-            error_code,
-            members: Vec::new(),
-        });
+        let response = Response::LeaveGroup(LeaveGroupResponse { error_code, members: Vec::new() });
         context.respond(to, Some(group), response, rule, Vec::new());
     }
 }
@@ -64,10 +61,7 @@ impl GroupContext<'_, '_> {
             rule = rules::NON_MEMBER_LEAVES;
             self.rebalance(rule);
         }
-        let left = LeaveGroupResponse {
-            error_code: ErrorCode::None,
-            members,
-        };
+        let left = LeaveGroupResponse { error_code: ErrorCode::None, members };
         self.respond(to, Response::LeaveGroup(left), rule, Vec::new());
     }
 }

@@ -31,9 +31,6 @@ impl Broker {
             states.is_empty() || states.iter().any(|state| **state == *group.group_state)
         };
         let groups = shown.filter(matches_filter).collect();
-        (
-            Response::ListGroups(ErrorCode::None, groups),
-            rules::DESCRIBE,
-        )
+        (Response::ListGroups(ErrorCode::None, groups), rules::DESCRIBE)
     }
 }

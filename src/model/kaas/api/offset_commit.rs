@@ -40,13 +40,7 @@ impl Broker {
             }
         });
         let response = Response::OffsetCommit(results);
-        context.respond(
-            &request.correlation_id,
-            Some(group),
-            response,
-            rule,
-            Vec::new(),
-        );
+        context.respond(&request.correlation_id, Some(group), response, rule, Vec::new());
     }
 
     /// Checks and stores a commit. Returns the error code of every partition, and the rule that decided.
@@ -68,18 +62,11 @@ impl Broker {
         if context.refuses_group_id(group) {
             return (ErrorCode::InvalidGroupId, rules::GROUP_ID_LENGTH);
         }
-        if self
-            .offsets
-            .prepare(context, group, CacheUse::Commit)
-            .is_err()
-        {
+        if self.offsets.prepare(context, group, CacheUse::Commit).is_err() {
             return (ErrorCode::CoordinatorNotAvailable, rules::UNREADABLE);
         }
         let [fenced, failed] = write_rules(context);
-        match self
-            .offsets
-            .commit(context, group, offsets, self.fence(), rule)
-        {
+        match self.offsets.commit(context, group, offsets, self.fence(), rule) {
             WriteOutcome::Saved => (ErrorCode::None, rule),
             WriteOutcome::Fenced => (ErrorCode::NotCoordinator, fenced),
             WriteOutcome::Failed if context.behaviour().writes_first => {

@@ -30,11 +30,7 @@ impl Broker {
             let group = &requested.group_id;
             let error_code = if !self.accepts(group) {
                 ErrorCode::NotCoordinator
-            } else if self
-                .offsets
-                .prepare(context, group, CacheUse::Fetch)
-                .is_err()
-            {
+            } else if self.offsets.prepare(context, group, CacheUse::Fetch).is_err() {
                 rule = rules::UNREADABLE;
                 ErrorCode::CoordinatorLoadInProgress
             } else {
@@ -67,11 +63,7 @@ impl Broker {
                     })
                     .collect(),
             });
-            GroupOffsets {
-                group_id: group.clone(),
-                error_code,
-                topics: topics.collect(),
-            }
+            GroupOffsets { group_id: group.clone(), error_code, topics: topics.collect() }
         });
         let groups = groups.collect();
         (Response::OffsetFetch(groups), rule)

@@ -51,15 +51,11 @@ impl GroupContext<'_, '_> {
                 return self.respond(to, error, rules::ASSIGN, Vec::new());
             }
             State::CompletingRebalance if !leads => {
-                let what = EventKind::Parked {
-                    request: to.name.clone(),
-                    api: ApiKey::SyncGroup,
-                };
+                let what = EventKind::Parked { request: to.name.clone(), api: ApiKey::SyncGroup };
                 self.emit(what, rules::ASSIGN);
-                self.group.syncs.push(PendingRequest {
-                    member: member.clone(),
-                    request: to.clone(),
-                });
+                self.group
+                    .syncs
+                    .push(PendingRequest { member: member.clone(), request: to.clone() });
                 return;
             }
             State::CompletingRebalance | State::Stable => {}

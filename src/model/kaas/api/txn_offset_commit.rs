@@ -25,8 +25,7 @@ impl Broker {
             (ErrorCode::InvalidGroupId, rules::GROUP_ID_LENGTH)
         } else if self.accepts(group) {
             let offsets = Offsets::of(&body.topics, context);
-            self.offsets
-                .stage(context, group, body.producer_id, offsets);
+            self.offsets.stage(context, group, body.producer_id, offsets);
             (ErrorCode::None, rules::STAGED)
         } else {
             (ErrorCode::NotCoordinator, rules::COORDINATES)
@@ -38,12 +37,6 @@ impl Broker {
             error => error,
         });
         let response = Response::TxnOffsetCommit(results);
-        context.respond(
-            &request.correlation_id,
-            Some(group),
-            response,
-            rule,
-            Vec::new(),
-        );
+        context.respond(&request.correlation_id, Some(group), response, rule, Vec::new());
     }
 }

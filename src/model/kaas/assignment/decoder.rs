@@ -106,9 +106,7 @@ impl Rows {
             return Ok(());
         }
         let message = Message::new(keys::JSON_TOO_MANY_ENTRIES);
-        Err(JsonError::of_document(
-            message.with("limit", ASSIGNMENT_ENTRIES_MAX),
-        ))
+        Err(JsonError::of_document(message.with("limit", ASSIGNMENT_ENTRIES_MAX)))
     }
 
     fn shared_broker(&mut self, id: &str) -> Arc<str> {
@@ -133,11 +131,7 @@ impl Rows {
             extra: Vec::new(),
         };
         self.groups.push(group);
-        self.positions.push(EntryPositions {
-            entry,
-            group_id: group_id.at,
-            broker: broker.at,
-        });
+        self.positions.push(EntryPositions { entry, group_id: group_id.at, broker: broker.at });
         Some(())
     }
 
@@ -168,15 +162,9 @@ impl RowSink for Rows {
 
     fn tree(&mut self, list: &str, index: usize, row: &Json) -> u32 {
         if self.error.is_none() {
-            self.error = self
-                .add(list, row, Path::root().member(list).element(index))
-                .err();
+            self.error = self.add(list, row, Path::root().member(list).element(index)).err();
         }
-        let fields = if list == GROUPS {
-            GROUP_FIELDS.len()
-        } else {
-            PARTITION_FIELDS.len()
-        };
+        let fields = if list == GROUPS { GROUP_FIELDS.len() } else { PARTITION_FIELDS.len() };
         1 + u32_of(fields)
     }
 }

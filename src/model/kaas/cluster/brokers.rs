@@ -16,11 +16,7 @@ impl Cluster {
     /// Returns the ids of the running brokers, sorted.
     #[must_use]
     pub fn live(&self) -> Vec<Arc<str>> {
-        self.brokers
-            .values()
-            .filter(|b| b.up)
-            .map(|b| b.id.clone())
-            .collect()
+        self.brokers.values().filter(|b| b.up).map(|b| b.id.clone()).collect()
     }
 
     /// Returns whether a broker is running and whether it is draining, or `None` for an unknown id.
@@ -68,19 +64,14 @@ impl Cluster {
         let id = self.require_broker(broker)?;
         let changed = config
             .iter()
-            .fold(self.config_of(&id), |config, (key, value)| {
-                config.with(key, *value)
-            });
+            .fold(self.config_of(&id), |config, (key, value)| config.with(key, *value));
         self.config_overrides.insert(id, changed);
         Ok(())
     }
 
     /// Returns a broker's effective settings.
     pub(super) fn config_of(&self, broker: &str) -> Config {
-        self.config_overrides
-            .get(broker)
-            .copied()
-            .unwrap_or(self.config)
+        self.config_overrides.get(broker).copied().unwrap_or(self.config)
     }
 
     pub(super) fn drain(&mut self, broker: &str) -> Result<(), ModelError> {
@@ -92,9 +83,7 @@ impl Cluster {
 
     pub(super) fn add(&mut self, broker: &str) -> Result<(), ModelError> {
         if self.brokers.contains_key(broker) {
-            return Err(ModelError::BrokerExists {
-                broker: broker.to_owned(),
-            });
+            return Err(ModelError::BrokerExists { broker: broker.to_owned() });
         }
         let id = self.admit(broker, true)?;
         self.emit_external(Some(broker), EventKind::BrokerRegistered);
@@ -158,8 +147,7 @@ impl Cluster {
         };
         self.alter(id, stop, EventKind::BrokerStopped);
         self.cancel_timers(id);
-        self.out
-            .close_connections(self.now, id, &Cause::Command, rules::CLOSED);
+        self.out.close_connections(self.now, id, &Cause::Command, rules::CLOSED);
     }
 
     /// Starts a broker process, which reads `assignment.json` before it knows the lease epoch.
@@ -179,11 +167,7 @@ impl Cluster {
 
     /// Adds a stopped broker to the cluster.
     fn admit(&mut self, broker: &str, registered: bool) -> Result<Arc<str>, ModelError> {
-        within(
-            "brokers",
-            u64_of(self.brokers.len()) + 1,
-            BROKERS_MAX.into(),
-        )?;
+        within("brokers", u64_of(self.brokers.len()) + 1, BROKERS_MAX.into())?;
         let id: Arc<str> = Arc::from(broker);
         self.removed.remove(&id);
         let mut fresh = Broker::fresh(id.clone());
@@ -206,9 +190,7 @@ impl Cluster {
         if self.is_up(&id) {
             return Ok(id);
         }
-        Err(ModelError::BrokerDown {
-            broker: broker.to_owned(),
-        })
+        Err(ModelError::BrokerDown { broker: broker.to_owned() })
     }
 
     pub(super) fn all_running(&self, brokers: &[String]) -> Result<Vec<Arc<str>>, ModelError> {

@@ -93,9 +93,7 @@ impl Cluster {
             }
         };
         if to == old {
-            return Err(ModelError::BrokerDown {
-                broker: to.to_string(),
-            });
+            return Err(ModelError::BrokerDown { broker: to.to_string() });
         }
         let mut readers = self.readers(apply)?;
         readers.retain(|id| *id != old);
@@ -147,9 +145,7 @@ impl Cluster {
     pub(super) fn load_controller_state(&mut self) {
         let previous = self.file_view().map(|view| view.assignment().clone());
         self.controller = Some(Controller {
-            version: previous
-                .as_ref()
-                .map_or(0, |previous| previous.assignment_version),
+            version: previous.as_ref().map_or(0, |previous| previous.assignment_version),
             previous,
             ..Controller::default()
         });
@@ -158,10 +154,7 @@ impl Cluster {
     /// Lets the controller keep a connected broker's report, in case the broker disconnects now.
     pub(super) fn remember_report(&mut self, id: &Arc<str>) {
         let is_kept = self.design.failover_pin == FailoverPin::Fallback;
-        let broker = self
-            .brokers
-            .get(id)
-            .filter(|b| is_kept && b.reaches_controller());
+        let broker = self.brokers.get(id).filter(|b| is_kept && b.reaches_controller());
         let report = broker.map(|broker| self.controller_view().report_of(broker));
         if let (Some(controller), Some(report)) = (&mut self.controller, report) {
             controller.last_reports.insert(id.clone(), Arc::new(report));
@@ -206,12 +199,8 @@ impl Cluster {
         }
         let assignment = Arc::new(computed.assignment);
         self.decisions = Arc::from(computed.decisions);
-        self.controller = Some(Controller {
-            previous: Some(assignment.clone()),
-            version,
-            alive,
-            last_reports,
-        });
+        self.controller =
+            Some(Controller { previous: Some(assignment.clone()), version, alive, last_reports });
         let content = Content::Assignment(assignment);
         self.write(&holder, ASSIGNMENT, content, &caused);
         Ok(())
@@ -229,9 +218,7 @@ impl Cluster {
         let previous = memory.previous.as_deref();
         let partitions = previous.map_or_else(Vec::new, |previous| {
             let kept = previous.partitions.iter();
-            kept.filter(|row| self.topics.contains_key(row.topic.as_str()))
-                .cloned()
-                .collect()
+            kept.filter(|row| self.topics.contains_key(row.topic.as_str())).cloned().collect()
         });
         let mut reported = known.reported();
         for (id, groups) in &memory.last_reports {

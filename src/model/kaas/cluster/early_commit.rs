@@ -130,9 +130,7 @@ impl Cluster {
         copy.record_states(false);
         // A fault only delays the harmful write.
         copy.files.clear_write_faults();
-        copy.brokers
-            .values_mut()
-            .for_each(|b| *b = b.accepting_all());
+        copy.brokers.values_mut().for_each(|b| *b = b.accepting_all());
         // One trial answers for all groups of which a broker holds nothing.
         let mut trials = BTreeMap::new();
         let losing = takeovers.filter_map(|(group, id)| {
@@ -143,20 +141,15 @@ impl Cluster {
             };
             let is_held = (self.brokers.get(id))
                 .is_some_and(|b| b.offsets.has(group) || b.resident.contains_key(group));
-            let tried = (*trials
-                .entry((id, is_held.then_some(group)))
-                .or_insert_with(|| {
-                    let new = || Broker::fresh(id.clone()).accepting_all();
-                    copy.brokers.entry(id.clone()).or_insert_with(new);
-                    copy.with_broker(id, Cause::Command, |broker, context| {
-                        let trial = Trial {
-                            group,
-                            path: path.into(),
-                        };
-                        trial.prepare(broker, context, past);
-                        trial.loss(broker, context, committer)
-                    })?
-                }))?;
+            let tried = (*trials.entry((id, is_held.then_some(group))).or_insert_with(|| {
+                let new = || Broker::fresh(id.clone()).accepting_all();
+                copy.brokers.entry(id.clone()).or_insert_with(new);
+                copy.with_broker(id, Cause::Command, |broker, context| {
+                    let trial = Trial { group, path: path.into() };
+                    trial.prepare(broker, context, past);
+                    trial.loss(broker, context, committer)
+                })?
+            }))?;
             // No cache has the trial's partitions, so the trial alone would always find them erased.
             let loss = self.loss_from_cache(group, id).unwrap_or(tried);
             Some((group.clone(), loss))
@@ -204,17 +197,8 @@ impl Trial<'_> {
             Committer::Member => ("member of the previous coordinator", 1),
             Committer::Assigned => ("", -1),
         };
-        let who = Identity {
-            member_id: member_id.into(),
-            group_instance_id: None,
-            generation_id,
-        };
-        broker.commit_offsets(
-            context,
-            self.group,
-            &who,
-            offsets_of(&[committed], stored + 1),
-        );
+        let who = Identity { member_id: member_id.into(), group_instance_id: None, generation_id };
+        broker.commit_offsets(context, self.group, &who, offsets_of(&[committed], stored + 1));
         let file = (context.read(&self.path)).and_then(|text| OffsetsFile::parse(&text).ok());
         let mut kept = file.into_iter().flat_map(|file| file.offsets);
         match kept.find(|kept| kept.key == other) {
@@ -232,8 +216,5 @@ impl Trial<'_> {
 
 fn offsets_of(partitions: &[&str], offset: i64) -> Offsets {
     let offsets = partitions.iter().map(|key| ((*key).to_owned(), offset));
-    Offsets {
-        offsets: offsets.collect(),
-        ..Offsets::default()
-    }
+    Offsets { offsets: offsets.collect(), ..Offsets::default() }
 }

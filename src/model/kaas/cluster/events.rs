@@ -19,10 +19,7 @@ impl Cluster {
 
     /// Drains the recorded intermediate states, oldest first.
     pub fn take_states(&mut self) -> Vec<Self> {
-        self.recorded_states
-            .as_mut()
-            .map(std::mem::take)
-            .unwrap_or_default()
+        self.recorded_states.as_mut().map(std::mem::take).unwrap_or_default()
     }
 
     pub(super) fn emit(
@@ -58,12 +55,6 @@ impl Cluster {
     /// Emits an event caused by an external command.
     pub(super) fn emit_external(&mut self, broker: Option<&str>, what: EventKind) {
         let broker = broker.map(Arc::from);
-        self.emit(
-            broker.as_ref(),
-            None,
-            what,
-            &Cause::Command,
-            RuleId::Outside,
-        );
+        self.emit(broker.as_ref(), None, what, &Cause::Command, RuleId::Outside);
     }
 }

@@ -63,10 +63,7 @@ impl Cluster {
     /// Returns the time at which a broker next polls `assignment.json`.
     fn next_read(&self, broker: &str) -> Option<Millis> {
         let interval = (self.clock == Clock::Auto).then(|| self.config_of(broker).file_poll_ms)?;
-        self.now
-            .checked_div(interval)?
-            .checked_add(1)?
-            .checked_mul(interval)
+        self.now.checked_div(interval)?.checked_add(1)?.checked_mul(interval)
     }
 }
 
@@ -80,16 +77,9 @@ mod tests {
         let mut cluster = Cluster::new(&Setup::default()).unwrap();
         assert_eq!(cluster.upcoming(), []);
         for command in [
-            Command::Touch {
-                group: "search".to_owned(),
-                broker: None,
-            },
-            Command::Drain {
-                broker: "kaas-1".to_owned(),
-            },
-            Command::Recompute {
-                apply: Some(Apply::Word(ApplyWord::None)),
-            },
+            Command::Touch { group: "search".to_owned(), broker: None },
+            Command::Drain { broker: "kaas-1".to_owned() },
+            Command::Recompute { apply: Some(Apply::Word(ApplyWord::None)) },
         ] {
             cluster.apply(&command).unwrap();
         }
@@ -100,33 +90,20 @@ mod tests {
                 .collect()
         };
         let read = |broker: &str, drops| (broker.to_owned(), Some(2), drops, None);
-        assert_eq!(
-            pending(&cluster),
-            [read("kaas-0", 0), read("kaas-1", 1), read("kaas-2", 0)]
-        );
+        assert_eq!(pending(&cluster), [read("kaas-0", 0), read("kaas-1", 1), read("kaas-2", 0)]);
         cluster.apply(&Command::Read).unwrap();
         let sweep = |broker: &str, drops| (broker.to_owned(), None, drops, None);
-        assert_eq!(
-            pending(&cluster),
-            [sweep("kaas-0", 0), sweep("kaas-1", 1), sweep("kaas-2", 0)]
-        );
+        assert_eq!(pending(&cluster), [sweep("kaas-0", 0), sweep("kaas-1", 1), sweep("kaas-2", 0)]);
         cluster.apply(&Command::Sweep).unwrap();
         assert_eq!(pending(&cluster), []);
     }
 
     #[test]
     fn auto_clock_schedules_the_load_at_the_next_poll() {
-        let setup = Setup {
-            clock: Clock::Auto,
-            ..Setup::default()
-        };
+        let setup = Setup { clock: Clock::Auto, ..Setup::default() };
         let mut cluster = Cluster::new(&setup).unwrap();
         cluster.advance_to(10_100).unwrap();
-        cluster
-            .apply(&Command::Recompute {
-                apply: Some(Apply::Word(ApplyWord::None)),
-            })
-            .unwrap();
+        cluster.apply(&Command::Recompute { apply: Some(Apply::Word(ApplyWord::None)) }).unwrap();
         let times: Vec<_> = cluster.upcoming().iter().map(|next| next.at).collect();
         let poll = setup.config.file_poll_ms;
         assert_eq!(times, [Some((10_100 / poll + 1) * poll); 3]);

@@ -13,13 +13,8 @@ use crate::protocol::rules::RuleId;
 impl Cluster {
     /// Creates the groups in their coordinators' memory.
     pub(super) fn add_groups(&mut self, groups: &[String]) -> Result<(), ModelError> {
-        if let Some(group) = groups
-            .iter()
-            .find(|id| self.discover_coordinator(id).is_none())
-        {
-            return Err(ModelError::Unserved {
-                group: group.clone(),
-            });
+        if let Some(group) = groups.iter().find(|id| self.discover_coordinator(id).is_none()) {
+            return Err(ModelError::Unserved { group: group.clone() });
         }
         groups.iter().try_for_each(|group| self.touch(group, None))
     }
@@ -28,9 +23,7 @@ impl Cluster {
     pub(super) fn add_inactive_groups(&mut self, groups: &[String]) -> Result<(), ModelError> {
         let paths = groups.iter().map(|group| {
             let path = self.design.version.offsets_path(group);
-            path.ok_or_else(|| ModelError::InvalidFileName {
-                group: group.clone(),
-            })
+            path.ok_or_else(|| ModelError::InvalidFileName { group: group.clone() })
         });
         for path in paths.collect::<Result<Vec<_>, _>>()? {
             if self.file_text(&path).is_none() {
@@ -61,10 +54,8 @@ impl Cluster {
                 RuleId::Outside,
             );
         }
-        let is_pinned = |group: &String| {
-            self.reference()
-                .is_some_and(|view| view.entry(group).is_some())
-        };
+        let is_pinned =
+            |group: &String| self.reference().is_some_and(|view| view.entry(group).is_some());
         match groups.iter().any(is_pinned) {
             true => self.pin(groups, None),
             false => Ok(()),
@@ -87,18 +78,12 @@ impl Cluster {
             Some(GroupEntry {
                 group_id: group.into(),
                 broker: broker.clone()?,
-                epoch: view
-                    .entry_of(group)
-                    .map_or(1, |entry| entry.epoch.saturating_add(1)),
+                epoch: view.entry_of(group).map_or(1, |entry| entry.epoch.saturating_add(1)),
                 extra: Vec::new(),
             })
         }));
         entries.sort_by(|one, other| one.group_id.cmp(&other.group_id));
-        self.put(
-            ASSIGNMENT,
-            Content::Assignment(Arc::new(file)),
-            &Cause::Command,
-        );
+        self.put(ASSIGNMENT, Content::Assignment(Arc::new(file)), &Cause::Command);
         self.reload_controller();
         Ok(())
     }

@@ -45,10 +45,7 @@ impl Cluster {
         if self.elections == Elections::Manual || self.live().is_empty() {
             self.out.timers.cancel(self.lease.election.take());
         } else if self.lease.election.is_none() {
-            let timer = BrokerTimer {
-                broker: holder,
-                kind: TimerKind::Lease,
-            };
+            let timer = BrokerTimer { broker: holder, kind: TimerKind::Lease };
             let due = free_at.max(self.now) + ACQUIRE_MS;
             self.lease.election = Some(self.out.timers.set(due, timer));
         }
@@ -62,9 +59,7 @@ impl Cluster {
         self.acquire_lease(&broker, because);
         self.schedule_election();
         let kind = TimerKind::ControllerGrace;
-        self.out
-            .timers
-            .set(self.now + GRACE_MS, BrokerTimer { broker, kind });
+        self.out.timers.set(self.now + GRACE_MS, BrokerTimer { broker, kind });
     }
 
     /// Writes the new controller's first assignment, unless a command has moved the Lease since.

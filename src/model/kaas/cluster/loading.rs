@@ -43,13 +43,7 @@ impl Cluster {
         if let Some(broker) = self.brokers.get_mut(&id) {
             broker.source = OwnershipSource::Cluster { swapped: true };
         }
-        self.emit(
-            Some(&id),
-            None,
-            EventKind::SourceSwapped,
-            &Cause::Command,
-            RuleId::Bootstrap,
-        );
+        self.emit(Some(&id), None, EventKind::SourceSwapped, &Cause::Command, RuleId::Bootstrap);
         self.read(&id, false);
         Ok(())
     }
@@ -58,9 +52,7 @@ impl Cluster {
     /// sweeping.
     pub(super) fn read(&mut self, id: &Arc<str>, sweep_later: bool) {
         if self.clock == Clock::Manual || self.now.is_multiple_of(MARKER_POLL_MS) {
-            self.with_broker(id, Cause::FileRead, |broker, context| {
-                broker.take_markers(context)
-            });
+            self.with_broker(id, Cause::FileRead, |broker, context| broker.take_markers(context));
         }
         let Some(broker) = self.brokers.get_mut(id).filter(|b| b.reads()) else {
             return;
@@ -68,9 +60,9 @@ impl Cluster {
         let verdict = match &self.files.assignment {
             AssignmentFile::Missing => Err(RejectionReason::Missing),
             AssignmentFile::Unreadable => Err(RejectionReason::Unreadable),
-            AssignmentFile::Read(view) => broker
-                .accepts_file(view.assignment(), self.lease.epoch)
-                .map(|()| view.clone()),
+            AssignmentFile::Read(view) => {
+                broker.accepts_file(view.assignment(), self.lease.epoch).map(|()| view.clone())
+            }
         };
         match verdict {
             Err(reason) => self.reject_assignment(id, reason),
@@ -113,22 +105,14 @@ impl Cluster {
             return;
         };
         let version = next.assignment().assignment_version;
-        let taken = takeover::sweep(
-            id,
-            broker.resident.keys(),
-            previous.as_deref(),
-            &next,
-            &self.design,
-        );
+        let taken =
+            takeover::sweep(id, broker.resident.keys(), previous.as_deref(), &next, &self.design);
         let because = Cause::Applied { version };
         // The older sweep does not log lost groups.
         let logs = self.design.sweep == Sweep::Resident;
         for (group, to) in taken.lost {
             let what = if logs {
-                EventKind::GroupLost {
-                    to: to.clone(),
-                    version,
-                }
+                EventKind::GroupLost { to: to.clone(), version }
             } else {
                 EventKind::GroupRelinquished { version }
             };
@@ -152,13 +136,7 @@ impl Cluster {
                 );
             }
             let what = EventKind::GroupGained { from, version };
-            self.emit(
-                Some(id),
-                Some(&group),
-                what,
-                &because,
-                RuleId::ExplicitEntryWins,
-            );
+            self.emit(Some(id), Some(&group), what, &because, RuleId::ExplicitEntryWins);
         }
     }
 }

@@ -81,10 +81,8 @@ impl<'g> GroupState<'g> {
         let members = &self.group.members;
         let leader = members.get(&self.group.leader);
         let mut votes: Vec<Vote<'g>> = Vec::new();
-        for own in leader
-            .into_iter()
-            .chain(members.values())
-            .flat_map(|member| member.protocols.iter())
+        for own in
+            leader.into_iter().chain(members.values()).flat_map(|member| member.protocols.iter())
         {
             if votes.iter().any(|vote| vote.protocol == &*own.name) {
                 continue;
@@ -166,10 +164,7 @@ impl Cluster {
         let has_entry = |cluster: &Self| cluster.reference()?.entry(group).map(|_| ());
         let path = || self.files.offsets_path(group);
         has_entry(self).is_some()
-            || self
-                .brokers
-                .values()
-                .any(|b| b.resident.contains_key(group))
+            || self.brokers.values().any(|b| b.resident.contains_key(group))
             || path().is_some_and(|path| self.files.text(&path).is_some())
     }
 }
@@ -187,10 +182,9 @@ mod tests {
     fn member_views_show_sessions_protocols_and_pending_requests() {
         let mut cluster = Cluster::new(&Setup::default()).unwrap();
         for (client, protocols) in [("a", &["range", "sticky"][..]), ("b", &["sticky"])] {
-            let protocols = protocols.iter().map(|name| Protocol {
-                name: Arc::from(*name),
-                metadata: Arc::default(),
-            });
+            let protocols = protocols
+                .iter()
+                .map(|name| Protocol { name: Arc::from(*name), metadata: Arc::default() });
             let join = JoinGroup {
                 group_id: Arc::from("search"),
                 member_id: Arc::from(format!("{client}-1")),
@@ -210,27 +204,16 @@ mod tests {
             .collect();
         assert_eq!(
             members,
-            [
-                ("a-1", "a", 10_000, Some("JoinGroup")),
-                ("b-1", "b", 10_000, Some("JoinGroup"))
-            ]
+            [("a-1", "a", 10_000, Some("JoinGroup")), ("b-1", "b", 10_000, Some("JoinGroup"))]
         );
-        let votes: Vec<_> = group
-            .votes()
-            .iter()
-            .map(|v| (v.protocol, v.members))
-            .collect();
+        let votes: Vec<_> = group.votes().iter().map(|v| (v.protocol, v.members)).collect();
         assert_eq!(votes, [("range", 1), ("sticky", 2)]);
         assert!(group.joined_members().is_empty());
 
         cluster.advance_to(3_000).unwrap();
         let group = cluster.group("search", None).unwrap();
         assert_eq!((group.protocol_name(), group.leader()), ("sticky", "a-1"));
-        let joined: Vec<_> = group
-            .joined_members()
-            .iter()
-            .map(|m| &*m.member_id)
-            .collect();
+        let joined: Vec<_> = group.joined_members().iter().map(|m| &*m.member_id).collect();
         assert_eq!(joined, ["a-1", "b-1"]);
     }
 
@@ -250,10 +233,7 @@ mod tests {
         assert_eq!((file.fence, file.offsets.len()), (cold.stamp, 1));
 
         let group = "search".to_owned();
-        let touch = Command::Touch {
-            group,
-            broker: None,
-        };
+        let touch = Command::Touch { group, broker: None };
         cluster.apply(&touch).unwrap();
         let commit = TxnOffsetCommit {
             group_id: Arc::from("search"),
@@ -271,16 +251,10 @@ mod tests {
             }],
         };
         send(&mut cluster, "p", Request::TxnOffsetCommit(commit));
-        let at = |offset| PartitionOffset {
-            topic: Arc::from("t"),
-            partition: 0,
-            offset: Some(offset),
-        };
+        let at =
+            |offset| PartitionOffset { topic: Arc::from("t"), partition: 0, offset: Some(offset) };
         let warm = offsets(&cluster);
-        assert_eq!(
-            (warm.memory, warm.pending),
-            (Some(vec![at(5)]), vec![(7_001, vec![at(9)])])
-        );
+        assert_eq!((warm.memory, warm.pending), (Some(vec![at(5)]), vec![(7_001, vec![at(9)])]));
     }
 
     fn send(cluster: &mut Cluster, client: &str, request: Request) {

@@ -164,11 +164,9 @@ impl Cluster {
             }
             Command::PutFile { path, text } => self.put_text(path, text),
             Command::RemoveFile { path } => self.remove_file(path),
-            Command::WriteFails {
-                path,
-                broker,
-                times,
-            } => self.fail_writes(path, broker.as_deref(), *times),
+            Command::WriteFails { path, broker, times } => {
+                self.fail_writes(path, broker.as_deref(), *times)
+            }
             Command::WriteWorks { path, broker } => self.clear_write_fault(path, broker.as_deref()),
             Command::HotSwap { broker } => self.hot_swap(broker)?,
             Command::ElectFirst { apply } => self.elect_first(apply.as_ref())?,
@@ -199,10 +197,7 @@ impl Cluster {
     /// [`INSTANTS_MAX`](crate::base::limits::INSTANTS_MAX) due instants.
     pub fn advance_to(&mut self, t: Millis) -> Result<(), ModelError> {
         if t < self.now {
-            return Err(ModelError::TimeInPast {
-                now: self.now,
-                asked: t,
-            });
+            return Err(ModelError::TimeInPast { now: self.now, asked: t });
         }
         within("ms of virtual time", t, TIME_MAX)?;
         self.groups.take();

@@ -72,9 +72,7 @@ impl Cluster {
         let after_last = self.last_periodic_time.map_or(0, |time| time + 1);
         // A restart can shorten an interval. Its multiples before the restart are not due.
         let earliest = after_last.max(self.now);
-        self.intervals()
-            .filter_map(|interval| earliest.checked_next_multiple_of(interval))
-            .min()
+        self.intervals().filter_map(|interval| earliest.checked_next_multiple_of(interval)).min()
     }
 
     /// Returns the intervals in ms of the enabled tasks. Clock `manual` enables none.
@@ -82,12 +80,7 @@ impl Cluster {
         let is_auto = self.clock == Clock::Auto;
         let configs = self.config_overrides.values().chain([&self.config]);
         let intervals = configs.flat_map(|config| {
-            [
-                config.status_ms,
-                config.alive_check_ms,
-                config.file_poll_ms,
-                config.reaper_ms,
-            ]
+            [config.status_ms, config.alive_check_ms, config.file_poll_ms, config.reaper_ms]
         });
         intervals.filter(move |interval| is_auto && *interval > 0)
     }
@@ -119,19 +112,15 @@ impl Cluster {
 
     pub(super) fn reap(&mut self, brokers: &[Arc<str>]) {
         for id in brokers {
-            let because = Cause::Timer {
-                timer: Timer::Reaper,
-            };
+            let because = Cause::Timer { timer: Timer::Reaper };
             self.with_broker(id, because, |broker, context| broker.reap(context));
         }
     }
 
     fn send_reports(&mut self, brokers: &[Arc<str>]) {
         for id in brokers {
-            if let Some(broker) = self
-                .brokers
-                .get_mut(id)
-                .filter(|broker| broker.reaches_controller())
+            if let Some(broker) =
+                self.brokers.get_mut(id).filter(|broker| broker.reaches_controller())
             {
                 broker.send_report();
             }

@@ -43,10 +43,7 @@ impl Cluster {
         let live = self.brokers.values().filter(|b| b.up);
         let applied = live.filter_map(|b| b.applied.as_ref());
         applied.max_by_key(|view| {
-            (
-                view.assignment().controller_epoch,
-                view.assignment().assignment_version,
-            )
+            (view.assignment().controller_epoch, view.assignment().assignment_version)
         })
     }
 
@@ -82,9 +79,7 @@ impl Cluster {
     /// Returns the groups in a broker's memory, sorted.
     #[must_use]
     pub fn resident(&self, broker: &str) -> Vec<Arc<str>> {
-        self.brokers
-            .get(broker)
-            .map_or_else(Vec::new, |b| b.resident.keys().cloned().collect())
+        self.brokers.get(broker).map_or_else(Vec::new, |b| b.resident.keys().cloned().collect())
     }
 
     /// Returns the groups in a broker's ListGroups response, sorted.

@@ -51,13 +51,9 @@ impl Cluster {
 
     fn deliver(&mut self, broker: &Arc<str>, request: &InboundRequest) {
         self.out.mark_in_flight(broker, &request.correlation_id);
-        let because = Cause::Request {
-            request: request.correlation_id.name.clone(),
-        };
+        let because = Cause::Request { request: request.correlation_id.name.clone() };
         if !self.is_up(broker) {
-            return self
-                .out
-                .close_connections(self.now, broker, &because, rules::CLOSED);
+            return self.out.close_connections(self.now, broker, &because, rules::CLOSED);
         }
         let immediate = match &request.body {
             body if !versions::supported(body).contains(&request.version) => {
@@ -78,9 +74,7 @@ impl Cluster {
 
     /// Handles an expired timer.
     pub(super) fn fire(&mut self, timer: &BrokerTimer) {
-        let because = Cause::Timer {
-            timer: timer.kind.describe().0,
-        };
+        let because = Cause::Timer { timer: timer.kind.describe().0 };
         match &timer.kind {
             TimerKind::Arrival(request) => self.deliver(&timer.broker, request),
             TimerKind::Lease => self.on_lease_free(&because),
@@ -100,11 +94,7 @@ impl Cluster {
         because: Cause,
         run: impl FnOnce(&mut Broker, &mut HandlerContext<'_>) -> Outcome,
     ) -> Option<Outcome> {
-        let Config {
-            txn_slots: slots,
-            first_member_id,
-            ..
-        } = self.config_of(id);
+        let Config { txn_slots: slots, first_member_id, .. } = self.config_of(id);
         let broker = self.brokers.get_mut(id)?;
         let (happened, answered) = (self.out.events.len(), self.out.answers.len());
         let mut context = HandlerContext {
@@ -137,9 +127,7 @@ impl Cluster {
     pub(super) fn cancel_timers(&mut self, broker: &Arc<str>) {
         let is_external =
             |timer: &BrokerTimer| matches!(timer.kind, TimerKind::Arrival(_) | TimerKind::Lease);
-        self.out
-            .timers
-            .retain(|timer| timer.broker != *broker || is_external(timer));
+        self.out.timers.retain(|timer| timer.broker != *broker || is_external(timer));
     }
 
     /// Drains the responses, oldest first.

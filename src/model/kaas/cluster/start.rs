@@ -41,12 +41,7 @@ impl Cluster {
             brokers: BTreeMap::new(),
             removed: BTreeSet::new(),
             files: Files::new(&setup.volume, design),
-            lease: Lease {
-                holder: None,
-                epoch: 1,
-                free_at: None,
-                election: None,
-            },
+            lease: Lease { holder: None, epoch: 1, free_at: None, election: None },
             controller: None,
             decisions: Arc::from([]),
             topic_event: None,
@@ -172,14 +167,9 @@ fn start_time(setup: &Setup, file: Option<&Assignment>) -> Result<WallTime, Mode
 
 fn start_topics(setup: &Setup, file: Option<&Assignment>) -> BTreeMap<Arc<str>, u32> {
     if let Some(topics) = &setup.topics {
-        return topics
-            .iter()
-            .map(|(name, count)| (Arc::from(name.as_str()), *count))
-            .collect();
+        return topics.iter().map(|(name, count)| (Arc::from(name.as_str()), *count)).collect();
     }
-    let rows = file
-        .map(|file| file.partitions.as_slice())
-        .unwrap_or_default();
+    let rows = file.map(|file| file.partitions.as_slice()).unwrap_or_default();
     let rows = rows.iter().filter_map(|row| {
         let partition = u64::try_from(row.partition).ok()?;
         Some((row.topic.as_str(), partition))

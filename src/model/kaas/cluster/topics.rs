@@ -15,10 +15,7 @@ impl Cluster {
 
     pub(super) fn create_topic(&mut self, topic: &str, partitions: u32) -> Result<(), ModelError> {
         if self.topics.contains_key(topic) {
-            return Err(ModelError::Topic {
-                topic: topic.to_owned(),
-                exists: true,
-            });
+            return Err(ModelError::Topic { topic: topic.to_owned(), exists: true });
         }
         self.grow_topic(topic, 0, partitions)
     }
@@ -45,20 +42,13 @@ impl Cluster {
 
     fn topic(&self, topic: &str) -> Result<u32, ModelError> {
         let partitions = self.topics.get(topic).copied();
-        partitions.ok_or_else(|| ModelError::Topic {
-            topic: topic.to_owned(),
-            exists: false,
-        })
+        partitions.ok_or_else(|| ModelError::Topic { topic: topic.to_owned(), exists: false })
     }
 
     /// Sets a topic's partition count, which must be positive and can only increase.
     fn grow_topic(&mut self, topic: &str, had: u32, asked: u32) -> Result<(), ModelError> {
         if asked <= had {
-            return Err(ModelError::TopicShrinks {
-                topic: topic.to_owned(),
-                had,
-                asked,
-            });
+            return Err(ModelError::TopicShrinks { topic: topic.to_owned(), had, asked });
         }
         self.set_topic(topic, asked);
         Ok(())

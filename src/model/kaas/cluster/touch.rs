@@ -10,9 +10,7 @@ use crate::protocol::rules::RuleId;
 
 impl Cluster {
     pub(super) fn touch(&mut self, group: &str, broker: Option<&str>) -> Result<(), ModelError> {
-        let unserved = || ModelError::Unserved {
-            group: group.to_owned(),
-        };
+        let unserved = || ModelError::Unserved { group: group.to_owned() };
         let id = match broker {
             Some(broker) => self.require_running(broker)?,
             None => self.discover_coordinator(group).ok_or_else(unserved)?,
@@ -21,25 +19,14 @@ impl Cluster {
             return Err(unserved());
         };
         // Sharing the id's allocation with the assignment entry halves the cost of later lookups.
-        let entry = broker
-            .applied
-            .as_ref()
-            .and_then(|view| view.entry_of(group));
+        let entry = broker.applied.as_ref().and_then(|view| view.entry_of(group));
         let name = entry.map_or_else(|| Arc::from(group), |entry| entry.group_id.clone());
         if !broker.accepts(group) {
             let rule = RuleId::OwnershipCheck;
-            self.emit(
-                Some(&id),
-                Some(&name),
-                EventKind::JoinRefused,
-                &Cause::Join,
-                rule,
-            );
+            self.emit(Some(&id), Some(&name), EventKind::JoinRefused, &Cause::Join, rule);
             return Ok(());
         }
-        self.with_broker(&id, Cause::Join, |broker, context| {
-            broker.create(context, &name)
-        });
+        self.with_broker(&id, Cause::Join, |broker, context| broker.create(context, &name));
         Ok(())
     }
 

@@ -208,15 +208,13 @@ impl Cluster {
         // Share one allocation of each broker id among its groups.
         let name = |broker: &str| {
             let row = rows.binary_search_by(|row| (**row).cmp(broker)).ok();
-            row.and_then(|row| rows.get(row).cloned())
-                .unwrap_or_else(|| Arc::from(broker))
+            row.and_then(|row| rows.get(row).cloned()).unwrap_or_else(|| Arc::from(broker))
         };
         // The ids and each broker's groups are sorted alike, so one merge pass replaces the
         // lookups.
         let brokers = self.brokers.values();
-        let mut resident_groups: Vec<_> = brokers
-            .map(|broker| (&broker.id, broker.resident.iter().peekable()))
-            .collect();
+        let mut resident_groups: Vec<_> =
+            brokers.map(|broker| (&broker.id, broker.resident.iter().peekable())).collect();
         let groups = groups.map(|id| {
             let placement = view.map(|view| view.place(id));
             let owner = placement.map(|placement| placement.owner);
@@ -236,9 +234,7 @@ impl Cluster {
                 tier: owner.map_or(Tier::None, |owner| owner.tier),
                 hash_coordinator: owner.and_then(|owner| owner.hash_broker).map(name),
                 slot: placement.and_then(|placement| placement.slot),
-                epoch: placement
-                    .and_then(|placement| placement.entry)
-                    .map(|entry| entry.epoch),
+                epoch: placement.and_then(|placement| placement.entry).map(|entry| entry.epoch),
                 resident_on,
                 life,
                 id: id.clone(),
@@ -254,19 +250,13 @@ impl Cluster {
             for (slot, id) in view.brokers().ids().iter().enumerate() {
                 // A broker listed twice has two slots and appears at the first.
                 if order.last().is_none_or(|(last, _)| **last != *id.as_str()) {
-                    order.push((
-                        Arc::from(id.as_str()),
-                        view.has_slots().then(|| u32_of(slot)),
-                    ));
+                    order.push((Arc::from(id.as_str()), view.has_slots().then(|| u32_of(slot))));
                 }
             }
         }
         let rows: BTreeSet<Arc<str>> = order.iter().map(|(id, _)| id.clone()).collect();
         order.extend(
-            self.brokers
-                .keys()
-                .filter(|id| !rows.contains(*id))
-                .map(|id| (id.clone(), None)),
+            self.brokers.keys().filter(|id| !rows.contains(*id)).map(|id| (id.clone(), None)),
         );
         order
     }

@@ -136,17 +136,10 @@ impl OffsetStore {
             return WriteOutcome::Saved;
         }
         let keys = &Vec::from_iter(offsets.offsets.keys().cloned());
-        let write = Write {
-            group,
-            keys,
-            fence,
-            rule,
-        };
+        let write = Write { group, keys, fence, rule };
         let outcome = cached.change(context, write, |own| {
-            let stored = EventKind::OffsetsStored {
-                offsets: partition_offsets(&offsets),
-                producer: None,
-            };
+            let stored =
+                EventKind::OffsetsStored { offsets: partition_offsets(&offsets), producer: None };
             own.merge(offsets);
             Some(stored)
         });
@@ -208,12 +201,7 @@ impl OffsetStore {
             return (WriteOutcome::Saved, found);
         }
         let rule = rules::OFFSET_DELETE;
-        let write = Write {
-            group,
-            keys,
-            fence,
-            rule,
-        };
+        let write = Write { group, keys, fence, rule };
         (cached.change(context, write, |own| own.remove(keys)), found)
     }
 
@@ -238,12 +226,7 @@ impl OffsetStore {
         };
         let (keys, rule) = (&cached.offsets.keys_of(topic), rules::TOPIC_PURGE);
         if !keys.is_empty() {
-            let write = Write {
-                group,
-                keys,
-                fence,
-                rule,
-            };
+            let write = Write { group, keys, fence, rule };
             cached.change(context, write, |own| own.remove(keys));
         }
     }
@@ -292,9 +275,7 @@ impl OffsetStore {
             producer: Some(producer),
         };
         context.emit(Some(group), stored, rules::STAGED);
-        let staged = Arc::make_mut(&mut self.staged)
-            .entry((group.clone(), producer))
-            .or_default();
+        let staged = Arc::make_mut(&mut self.staged).entry((group.clone(), producer)).or_default();
         staged.offsets.extend(offsets.offsets);
         if context.behaviour().replaces_metadata {
             staged.metadata.extend(offsets.metadata);
@@ -320,10 +301,8 @@ impl OffsetStore {
             Some(_) if is_dropped => rules::STAGED_MOVED,
             Some(_) => rules::TXN_END,
         };
-        let ended = EventKind::TransactionEnded {
-            producer: Some(producer),
-            commit: commit && !is_dropped,
-        };
+        let ended =
+            EventKind::TransactionEnded { producer: Some(producer), commit: commit && !is_dropped };
         let Some(offsets) = staged.filter(|_| commit && !is_dropped) else {
             context.emit(Some(group), ended, rule);
             return true;
@@ -345,25 +324,17 @@ impl OffsetStore {
     /// Returns a group's cached offsets, sorted by key.
     pub(crate) fn offsets(&self, group: &str) -> Vec<PartitionOffset> {
         let cached = self.cache.get(group);
-        cached
-            .map(|cached| partition_offsets(&cached.offsets))
-            .unwrap_or_default()
+        cached.map(|cached| partition_offsets(&cached.offsets)).unwrap_or_default()
     }
 
     /// Returns a group's pending transactional offsets, by producer id.
     pub(crate) fn pending(&self, group: &str) -> Vec<(i64, Vec<PartitionOffset>)> {
-        let own = self
-            .staged
-            .iter()
-            .filter(|((staged, _), _)| **staged == *group);
-        own.map(|((_, producer), offsets)| (*producer, partition_offsets(offsets)))
-            .collect()
+        let own = self.staged.iter().filter(|((staged, _), _)| **staged == *group);
+        own.map(|((_, producer), offsets)| (*producer, partition_offsets(offsets))).collect()
     }
 
     fn cached(&mut self, group: &Arc<str>) -> &mut Cached {
-        let cached = Arc::make_mut(&mut self.cache)
-            .entry(group.clone())
-            .or_default();
+        let cached = Arc::make_mut(&mut self.cache).entry(group.clone()).or_default();
         Arc::make_mut(cached)
     }
 }

@@ -145,11 +145,7 @@ pub(super) fn partition_offsets(offsets: &Offsets) -> Vec<PartitionOffset> {
 
 fn removed_offset(key: &str) -> PartitionOffset {
     let (topic, partition) = split_key(key);
-    PartitionOffset {
-        topic: Arc::from(topic),
-        partition,
-        offset: None,
-    }
+    PartitionOffset { topic: Arc::from(topic), partition, offset: None }
 }
 
 /// Splits a key as kaas does when it goes through all of them, so `t/007` is partition 7.
@@ -170,10 +166,8 @@ mod tests {
     #[test]
     fn a_purge_takes_every_spelling_of_a_partition() {
         let keys = ["t/+1", "t/007", "t/x", "t/1/2", "u/0"];
-        let offsets = Offsets {
-            offsets: keys.map(|key| (key.to_owned(), 5)).into(),
-            ..Offsets::default()
-        };
+        let offsets =
+            Offsets { offsets: keys.map(|key| (key.to_owned(), 5)).into(), ..Offsets::default() };
         assert_eq!(offsets.keys_of("t"), ["t/+1", "t/007"]);
     }
 
@@ -181,16 +175,10 @@ mod tests {
     fn files_omit_empty_metadata_and_an_unset_fence() {
         let mut offsets = Offsets::default();
         offsets.offsets.insert("t/0".to_owned(), 5);
-        assert_eq!(
-            offsets.to_text(Fence::default()),
-            r#"{"offsets":{"t/0":5}}"#
-        );
+        assert_eq!(offsets.to_text(Fence::default()), r#"{"offsets":{"t/0":5}}"#);
 
         offsets.metadata.insert("t/0".to_owned(), "a\n".to_owned());
-        let fence = Fence {
-            controller_epoch: 1,
-            assignment_version: 2,
-        };
+        let fence = Fence { controller_epoch: 1, assignment_version: 2 };
         assert_eq!(
             offsets.to_text(fence),
             r#"{"offsets":{"t/0":5},"metadata":{"t/0":"a\n"},"fence":{"controller_epoch":1,"assignment_version":2}}"#

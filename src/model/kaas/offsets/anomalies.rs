@@ -49,12 +49,7 @@ pub enum AnomalyKind {
 
 impl Anomaly {
     pub(super) fn new(kind: AnomalyKind, path: &Path, at: Pos, items: Vec<String>) -> Self {
-        Self {
-            kind,
-            path: path.to_string(),
-            at,
-            items,
-        }
+        Self { kind, path: path.to_string(), at, items }
     }
 }
 
@@ -64,48 +59,24 @@ pub(super) fn shape_anomalies(json: &Json, fields: &Fields<'_>) -> Vec<Anomaly> 
     let members = json.as_object().unwrap_or_default();
     let is_offset =
         |name: &str, value: &Json| name.contains('/') && value.as_integer::<i64>().is_some();
-    let (old, unknown): (Vec<_>, Vec<_>) = members
-        .iter()
-        .filter(|member| !FIELDS.contains(&member.key.as_str()))
-        .partition(|member| {
-            fields.get("offsets").is_none() && is_offset(&member.key, &member.value)
-        });
+    let (old, unknown): (Vec<_>, Vec<_>) =
+        members.iter().filter(|member| !FIELDS.contains(&member.key.as_str())).partition(
+            |member| fields.get("offsets").is_none() && is_offset(&member.key, &member.value),
+        );
     if let Some(first) = old.first() {
-        let items = old
-            .iter()
-            .map(|member| format!("{}={}", member.key, member.value.to_text()));
+        let items = old.iter().map(|member| format!("{}={}", member.key, member.value.to_text()));
         let path = root.member(&first.key);
-        anomalies.push(Anomaly::new(
-            AnomalyKind::OldShape,
-            &path,
-            first.at,
-            items.collect(),
-        ));
+        anomalies.push(Anomaly::new(AnomalyKind::OldShape, &path, first.at, items.collect()));
     }
     if matches!(&json.kind, Kind::Array(elements) if !elements.is_empty()) {
-        anomalies.push(Anomaly::new(
-            AnomalyKind::ByPosition,
-            &root,
-            json.at,
-            Vec::new(),
-        ));
+        anomalies.push(Anomaly::new(AnomalyKind::ByPosition, &root, json.at, Vec::new()));
     } else if old.is_empty() && fields.get("offsets").is_none() {
-        anomalies.push(Anomaly::new(
-            AnomalyKind::NoOffsets,
-            &root,
-            json.at,
-            Vec::new(),
-        ));
+        anomalies.push(Anomaly::new(AnomalyKind::NoOffsets, &root, json.at, Vec::new()));
     }
     if let Some(first) = unknown.first() {
         let items = unknown.iter().map(|member| member.key.clone()).collect();
         let path = root.member(&first.key);
-        anomalies.push(Anomaly::new(
-            AnomalyKind::UnknownField,
-            &path,
-            first.at,
-            items,
-        ));
+        anomalies.push(Anomaly::new(AnomalyKind::UnknownField, &path, first.at, items));
     }
     anomalies
 }
@@ -166,9 +137,7 @@ pub(super) fn fence_anomaly(
     fence: Fence,
     offsets: &PositionedMap<i64>,
 ) -> Option<Anomaly> {
-    let camel = extra
-        .iter()
-        .any(|(name, _)| CAMEL_FENCE_FIELDS.contains(&name.as_str()));
+    let camel = extra.iter().any(|(name, _)| CAMEL_FENCE_FIELDS.contains(&name.as_str()));
     if camel && let Some(value) = fields.get("fence") {
         let items = extra.iter().map(|(name, _)| name.clone()).collect();
         return Some(Anomaly::new(

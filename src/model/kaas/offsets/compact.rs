@@ -31,12 +31,7 @@ pub(super) fn parse(text: &str) -> Option<OffsetsFile> {
         }
         // The key borrows from `text`, and its opening quote is the byte before it.
         let at = position(key.as_ptr().addr() - text.as_ptr().addr() - 1);
-        offsets.push(Committed {
-            key: key.to_owned(),
-            offset,
-            metadata: None,
-            at,
-        });
+        offsets.push(Committed { key: key.to_owned(), offset, metadata: None, at });
     }
     offsets.sort_unstable_by(|left, right| left.key.cmp(&right.key));
     let has_duplicates = !offsets.is_sorted_by(|left, right| left.key < right.key);
@@ -51,9 +46,7 @@ pub(super) fn parse(text: &str) -> Option<OffsetsFile> {
         offsets,
         fence: stored.fence,
         // Only the field can match: every map key contains a slash, and no string has an escape.
-        fence_at: text
-            .rfind(FENCE_KEY)
-            .map(|at| position(at + FENCE_KEY.len())),
+        fence_at: text.rfind(FENCE_KEY).map(|at| position(at + FENCE_KEY.len())),
         ..OffsetsFile::default()
     };
     if !file.fence.is_set() {
@@ -80,10 +73,7 @@ fn is_compact_object(text: &str) -> bool {
 
 /// The position of a byte offset in one line of ASCII.
 fn position(offset: usize) -> Pos {
-    Pos {
-        line: 1,
-        column: u32_of(offset + 1),
-    }
+    Pos { line: 1, column: u32_of(offset + 1) }
 }
 
 #[derive(Deserialize)]
@@ -141,11 +131,7 @@ mod tests {
             r#"{"offsets":{"t/0":0},"metadata":{"t/0":"host a"},"fence":{"controller_epoch":0,"assignment_version":4}}"#,
         ];
         for text in texts {
-            assert_eq!(
-                parse(text),
-                OffsetsFile::parse_with_positions(text).ok(),
-                "{text}"
-            );
+            assert_eq!(parse(text), OffsetsFile::parse_with_positions(text).ok(), "{text}");
             assert!(parse(text).is_some(), "{text}");
         }
     }
@@ -165,11 +151,7 @@ mod tests {
             r#"[{"t/0":1}]"#,
         ];
         for text in texts {
-            assert_eq!(
-                OffsetsFile::parse(text),
-                OffsetsFile::parse_with_positions(text),
-                "{text}"
-            );
+            assert_eq!(OffsetsFile::parse(text), OffsetsFile::parse_with_positions(text), "{text}");
         }
     }
 
@@ -188,10 +170,7 @@ mod tests {
             |(offsets, metadata, fence, end)| {
                 let metadata = metadata.map(|all| format!(",\"metadata\":{{{}}}", all.join(",")));
                 let metadata = metadata.unwrap_or_default();
-                format!(
-                    "{{\"offsets\":{{{}}}{metadata}{fence}{end}",
-                    offsets.join(",")
-                )
+                format!("{{\"offsets\":{{{}}}{metadata}{fence}{end}", offsets.join(","))
             },
         )
     }

@@ -90,12 +90,7 @@ impl OffsetsFile {
             ));
         }
         let fence_at = fields.get("fence").map(|value| value.at);
-        Ok(Self {
-            fence,
-            fence_at,
-            anomalies,
-            ..Self::of(offsets, metadata)
-        })
+        Ok(Self { fence, fence_at, anomalies, ..Self::of(offsets, metadata) })
     }
 
     /// Number of distinct keys.
@@ -113,25 +108,15 @@ impl OffsetsFile {
 
     fn of(offsets: PositionedMap<i64>, metadata: PositionedMap<String>) -> Self {
         let mut metadata = metadata.last;
-        let committed = offsets
-            .last
-            .into_iter()
-            .map(|(key, (offset, at))| Committed {
-                metadata: metadata.remove(&key).map(|(text, _)| text),
-                offset,
-                at,
-                key,
-            });
+        let committed = offsets.last.into_iter().map(|(key, (offset, at))| Committed {
+            metadata: metadata.remove(&key).map(|(text, _)| text),
+            offset,
+            at,
+            key,
+        });
         let offsets = committed.collect();
-        let stray_metadata = metadata
-            .into_iter()
-            .map(|(key, (text, _))| (key, text))
-            .collect();
-        Self {
-            offsets,
-            stray_metadata,
-            ..Self::default()
-        }
+        let stray_metadata = metadata.into_iter().map(|(key, (text, _))| (key, text)).collect();
+        Self { offsets, stray_metadata, ..Self::default() }
     }
 }
 
@@ -182,11 +167,7 @@ struct PositionedMap<T> {
 
 impl<T> Default for PositionedMap<T> {
     fn default() -> Self {
-        Self {
-            last: BTreeMap::new(),
-            order: Vec::new(),
-            path: Path::root(),
-        }
+        Self { last: BTreeMap::new(), order: Vec::new(), path: Path::root() }
     }
 }
 
@@ -310,23 +291,11 @@ mod tests {
         };
         assert_eq!(
             file.offsets,
-            [
-                committed("a/1", i64::MIN, None, 39),
-                committed("b/0", i64::MAX, Some("m"), 13)
-            ]
+            [committed("a/1", i64::MIN, None, 39), committed("b/0", i64::MAX, Some("m"), 13)]
         );
         assert_eq!(file.offsets[0].place(), Some(("a", 1)));
-        assert_eq!(
-            file.stray_metadata,
-            [("b/2".to_owned(), "alone".to_owned())]
-        );
-        assert_eq!(
-            file.fence,
-            Fence {
-                controller_epoch: 31,
-                assignment_version: 2040
-            }
-        );
+        assert_eq!(file.stray_metadata, [("b/2".to_owned(), "alone".to_owned())]);
+        assert_eq!(file.fence, Fence { controller_epoch: 31, assignment_version: 2040 });
     }
 
     #[test]
@@ -338,34 +307,18 @@ mod tests {
             ),
             ("{}", vec![(AnomalyKind::NoOffsets, "$", 1, "")]),
             ("[]", vec![(AnomalyKind::NoOffsets, "$", 1, "")]),
-            (
-                r#"[{"t/0":21}]"#,
-                vec![(AnomalyKind::ByPosition, "$", 1, "")],
-            ),
-            (
-                r#"{"offsets":{"t/0":1}}"#,
-                vec![(AnomalyKind::NoFence, "$", 1, "")],
-            ),
+            (r#"[{"t/0":21}]"#, vec![(AnomalyKind::ByPosition, "$", 1, "")]),
+            (r#"{"offsets":{"t/0":1}}"#, vec![(AnomalyKind::NoFence, "$", 1, "")]),
             (
                 r#"{"offsets":{"t/0":1},"fence":{"controllerEpoch":3,"assignmentVersion":4}}"#,
-                vec![(
-                    AnomalyKind::CamelFence,
-                    "$.fence",
-                    30,
-                    "controllerEpoch assignmentVersion",
-                )],
+                vec![(AnomalyKind::CamelFence, "$.fence", 30, "controllerEpoch assignmentVersion")],
             ),
             (
                 r#"{"offsets":{"t/0":1,"t/1":-5,"t/0":2},"x":1,"fence":{"controller_epoch":1}}"#,
                 vec![
                     (AnomalyKind::UnknownField, "$.x", 39, "x"),
                     (AnomalyKind::Negative, r#"$.offsets["t/1"]"#, 21, "t/1=-5"),
-                    (
-                        AnomalyKind::DuplicateKey,
-                        r#"$.offsets["t/0"]"#,
-                        13,
-                        "t/0=2",
-                    ),
+                    (AnomalyKind::DuplicateKey, r#"$.offsets["t/0"]"#, 13, "t/0=2"),
                 ],
             ),
             (
@@ -379,12 +332,7 @@ mod tests {
                     ),
                     (AnomalyKind::Unreachable, r#"$.offsets["t/07"]"#, 13, "t/07"),
                     (AnomalyKind::UnlikelyKey, r#"$.offsets["/0"]"#, 37, "/0"),
-                    (
-                        AnomalyKind::StrayMetadata,
-                        r#"$.metadata["a b"]"#,
-                        57,
-                        "a b",
-                    ),
+                    (AnomalyKind::StrayMetadata, r#"$.metadata["a b"]"#, 57, "a b"),
                     (AnomalyKind::WhiteSpace, "$", 1, ""),
                 ],
             ),

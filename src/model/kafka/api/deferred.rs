@@ -51,18 +51,11 @@ impl Coordinator {
         }
         let response = context.out.answers.remove(index);
         let is_answer = |what: &EventKind| matches!(what, EventKind::Answered { request, .. } if *request == id.name);
-        if let Some(event) = context
-            .out
-            .events
-            .iter_mut()
-            .rfind(|event| is_answer(&event.what))
+        if let Some(event) = context.out.events.iter_mut().rfind(|event| is_answer(&event.what))
             && let Some(api) = response.response.api()
         {
             event.rule = RuleId::Coordinator(rules::MIN_ISR);
-            event.what = EventKind::Parked {
-                request: id.name.clone(),
-                api,
-            };
+            event.what = EventKind::Parked { request: id.name.clone(), api };
         }
         let postponed = match handled {
             Handled::AsBatch { postponed } => postponed,
@@ -70,10 +63,7 @@ impl Coordinator {
                 Vec::new()
             }
         };
-        let held = HeldResponse {
-            envelope: response,
-            postponed,
-        };
+        let held = HeldResponse { envelope: response, postponed };
         context.defer(Deferred::Request(request.clone(), Some(held)));
     }
 
@@ -82,10 +72,9 @@ impl Coordinator {
         let of_group = |id: &str| Some(self.partition(id)).filter(|at| self.has_uncommitted(*at));
         match request {
             Request::DeleteGroups(groups) => groups.iter().find_map(|id| of_group(id)),
-            Request::OffsetFetch(body) if body.require_stable => body
-                .groups
-                .iter()
-                .find_map(|group| of_group(&group.group_id)),
+            Request::OffsetFetch(body) if body.require_stable => {
+                body.groups.iter().find_map(|group| of_group(&group.group_id))
+            }
             Request::WriteTxnMarkers(markers) => markers
                 .iter()
                 .flat_map(|marker| &marker.topics)
@@ -103,10 +92,7 @@ impl Coordinator {
         request: &InboundRequest,
         held: HeldResponse,
     ) {
-        let HeldResponse {
-            mut envelope,
-            postponed,
-        } = held;
+        let HeldResponse { mut envelope, postponed } = held;
         if let Some(shard) = self.shards.get_mut(&context.env.partition) {
             shard.confirm_classic_member(context, &request.body, &envelope.response);
         }
@@ -174,9 +160,7 @@ impl Coordinator {
     }
 
     fn fail_marker(&self, topics: &mut [Topic<PartitionError>], error: ErrorCode) {
-        let offsets = topics
-            .iter_mut()
-            .filter(|topic| *topic.name == *OFFSETS_TOPIC);
+        let offsets = topics.iter_mut().filter(|topic| *topic.name == *OFFSETS_TOPIC);
         for partition in offsets.flat_map(|topic| &mut topic.partitions) {
             if u32::try_from(partition.partition_index)
                 .is_ok_and(|index| self.has_uncommitted(index))
@@ -202,19 +186,15 @@ fn waits_for_commit(response: &Response, handled: &Handled) -> bool {
         Response::LeaveGroup(left) => {
             left.error_code == ErrorCode::None && *handled != Handled::WithoutGroup
         }
-        Response::OffsetCommit(topics) | Response::TxnOffsetCommit(topics) => topics
-            .iter()
-            .flat_map(|topic| &topic.partitions)
-            .any(|partition| {
-                matches!(
-                    partition.error_code,
-                    ErrorCode::None | ErrorCode::OffsetMetadataTooLarge
-                )
-            }),
+        Response::OffsetCommit(topics) | Response::TxnOffsetCommit(topics) => {
+            topics.iter().flat_map(|topic| &topic.partitions).any(|partition| {
+                matches!(partition.error_code, ErrorCode::None | ErrorCode::OffsetMetadataTooLarge)
+            })
+        }
         Response::OffsetDelete(error, _) => *error == ErrorCode::None,
-        Response::OffsetFetch(groups) => groups
-            .iter()
-            .any(|group| group.error_code == ErrorCode::None),
+        Response::OffsetFetch(groups) => {
+            groups.iter().any(|group| group.error_code == ErrorCode::None)
+        }
         Response::DeleteGroups(_) | Response::WriteTxnMarkers(_) => true,
         _ => succeeded,
     }

@@ -84,11 +84,7 @@ impl Shard {
             }
         }
         if !removed.is_empty() {
-            context.emit(
-                Some(id),
-                EventKind::OffsetsRemoved { offsets: removed },
-                rules::DELETE,
-            );
+            context.emit(Some(id), EventKind::OffsetsRemoved { offsets: removed }, rules::DELETE);
         }
         self.remove(context, id, rules::DELETE);
     }

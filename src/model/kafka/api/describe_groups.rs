@@ -43,10 +43,7 @@ impl Shard {
                 ..empty_description(id, error)
             };
         };
-        let protocol = group
-            .protocol
-            .clone()
-            .filter(|_| group.state() == GroupState::Stable);
+        let protocol = group.protocol.clone().filter(|_| group.state() == GroupState::Stable);
         let member = |member: &Member| DescribedMember {
             member_id: member.id.clone(),
             group_instance_id: member.instance.clone(),

@@ -20,11 +20,7 @@ impl Shard {
         request: &Heartbeat,
     ) {
         let group = &request.group_id;
-        if self
-            .with_group(group, context, |handler| {
-                handler.heartbeat(to, &request.who)
-            })
-            .is_none()
+        if self.with_group(group, context, |handler| handler.heartbeat(to, &request.who)).is_none()
         {
             let response = Response::Heartbeat(ErrorCode::UnknownMemberId);
             respond_unknown_group(context, to, group, response);

@@ -79,10 +79,7 @@ impl GroupContext<'_, '_> {
             let limit = self.context.env.config.group_max_size;
             return self.reject_join(request, "", rejection.with("limit", limit));
         }
-        if !self
-            .group
-            .supports(&request.body.protocol_type, &request.body.protocols)
-        {
+        if !self.group.supports(&request.body.protocol_type, &request.body.protocols) {
             let known = self.group.protocol_type.as_deref().unwrap_or_default();
             let rejection =
                 Rejection::new(ErrorCode::InconsistentGroupProtocol, rules::COMMON_PROTOCOL)
@@ -100,19 +97,12 @@ impl GroupContext<'_, '_> {
     fn reject_join(&mut self, request: &JoinRequest<'_>, member: &str, rejection: Rejection) {
         let response =
             Response::JoinGroup(JoinGroupResponse::error(rejection.error, Arc::from(member)));
-        self.respond(
-            &request.correlation_id,
-            response,
-            rejection.rule,
-            rejection.inputs,
-        );
+        self.respond(&request.correlation_id, response, rejection.rule, rejection.inputs);
     }
 
     fn has_capacity_for(&self, member: &str) -> bool {
-        let (members, max) = (
-            &self.group.members,
-            u64::from(self.context.env.config.group_max_size),
-        );
+        let (members, max) =
+            (&self.group.members, u64::from(self.context.env.config.group_max_size));
         let known = members.get(member);
         match self.group.state() {
             GroupState::PreparingRebalance => {
@@ -129,11 +119,7 @@ impl GroupContext<'_, '_> {
     }
 
     fn join_new(&mut self, request: &JoinRequest<'_>) {
-        let name = request
-            .body
-            .group_instance_id
-            .as_ref()
-            .unwrap_or(request.client_id);
+        let name = request.body.group_instance_id.as_ref().unwrap_or(request.client_id);
         let id = self.context.new_member_id(name);
         if let Some(instance) = &request.body.group_instance_id {
             return match self.group.static_members.get(instance).cloned() {
@@ -144,10 +130,7 @@ impl GroupContext<'_, '_> {
         if request.version < MEMBER_ID_REQUIRED_SINCE {
             return self.add_member(request, id);
         }
-        let due = TimerKind::Session {
-            group: self.group.id.clone(),
-            member: id.clone(),
-        };
+        let due = TimerKind::Session { group: self.group.id.clone(), member: id.clone() };
         let timeout = u32::try_from(request.body.session_timeout_ms).unwrap_or_default();
         let timer = self.context.schedule(timeout, due);
         self.group.pending.insert(id.clone(), timer);
@@ -225,11 +208,7 @@ impl GroupContext<'_, '_> {
             leader: self.group.leader.clone().unwrap_or_default(),
             skip_assignment: false,
             member_id: member.clone(),
-            members: if is_leader {
-                self.group.leader_member_list()
-            } else {
-                Vec::new()
-            },
+            members: if is_leader { self.group.leader_member_list() } else { Vec::new() },
         }
     }
 
@@ -253,10 +232,7 @@ impl GroupContext<'_, '_> {
             timer: None,
         };
         self.group.add(member, &request.body.protocol_type);
-        self.emit(
-            EventKind::MemberAdded { member: id.clone() },
-            rules::NEW_MEMBER,
-        );
+        self.emit(EventKind::MemberAdded { member: id.clone() }, rules::NEW_MEMBER);
         self.emit_deferred(request, rules::NEW_MEMBER);
         // A new member cannot heartbeat yet, but must expire if its client has given up.
         self.restart_session(&id, Some(NEW_MEMBER_JOIN_TIMEOUT_MS));
@@ -302,10 +278,8 @@ impl GroupContext<'_, '_> {
                     leader_before,
                 };
                 if self.store.has_uncommitted() {
-                    self.context.defer(Deferred::StaticReplacement(
-                        self.group.id.clone(),
-                        replacement,
-                    ));
+                    self.context
+                        .defer(Deferred::StaticReplacement(self.group.id.clone(), replacement));
                 } else {
                     self.on_replacement_written(&replacement, Ok(()));
                 }
@@ -322,10 +296,7 @@ impl GroupContext<'_, '_> {
             return;
         };
         self.context.out.timers.cancel(replaced);
-        let what = EventKind::MemberReplaced {
-            old: old.clone(),
-            member: id.clone(),
-        };
+        let what = EventKind::MemberReplaced { old: old.clone(), member: id.clone() };
         self.emit(what, rule);
         self.restart_session(id, None);
     }
@@ -365,11 +336,7 @@ impl GroupContext<'_, '_> {
             leader: replacement.leader_before.clone(),
             ..self.join_response(&Arc::default())
         };
-        self.respond_once(
-            &replacement.request,
-            Response::JoinGroup(failed),
-            rules::MIN_ISR,
-        );
+        self.respond_once(&replacement.request, Response::JoinGroup(failed), rules::MIN_ISR);
     }
 
     /// Fails the pending requests of a replaced static member with `FENCED_INSTANCE_ID`.
@@ -380,11 +347,7 @@ impl GroupContext<'_, '_> {
             JoinGroupResponse::error(error, old.clone()),
             rules::STATIC_REPLACEMENT,
         );
-        self.complete_pending_sync(
-            old,
-            SyncGroupResponse::error(error),
-            rules::STATIC_REPLACEMENT,
-        );
+        self.complete_pending_sync(old, SyncGroupResponse::error(error), rules::STATIC_REPLACEMENT);
     }
 }
 

@@ -24,22 +24,14 @@ impl Shard {
         request: &LeaveGroup,
     ) {
         let group = &request.group_id;
-        if self
-            .with_group(group, context, |handler| handler.leave(to, request))
-            .is_none()
-        {
-            let members = request
-                .members
-                .iter()
-                .map(|(member_id, instance)| LeftMember {
-                    member_id: member_id.clone(),
-                    group_instance_id: instance.clone(),
-                    error_code: ErrorCode::UnknownMemberId,
-                });
-            let left = LeaveGroupResponse {
-                error_code: ErrorCode::None,
-                members: members.collect(),
-            };
+        if self.with_group(group, context, |handler| handler.leave(to, request)).is_none() {
+            let members = request.members.iter().map(|(member_id, instance)| LeftMember {
+                member_id: member_id.clone(),
+                group_instance_id: instance.clone(),
+                error_code: ErrorCode::UnknownMemberId,
+            });
+            let left =
+                LeaveGroupResponse { error_code: ErrorCode::None, members: members.collect() };
             let response = Response::LeaveGroup(left);
             respond_unknown_group(context, to, group, response);
         }
@@ -57,9 +49,7 @@ impl GroupContext<'_, '_> {
                 error_code: self.leave_one(member_id, group_instance_id.as_ref()),
             });
         }
-        let any_left = members
-            .iter()
-            .any(|left| left.error_code == ErrorCode::None);
+        let any_left = members.iter().any(|left| left.error_code == ErrorCode::None);
         if any_left {
             match self.group.state() {
                 GroupState::Stable | GroupState::CompletingRebalance => {
@@ -72,10 +62,7 @@ impl GroupContext<'_, '_> {
                 | GroupState::Reconciling => {}
             }
         }
-        let left = LeaveGroupResponse {
-            error_code: ErrorCode::None,
-            members,
-        };
+        let left = LeaveGroupResponse { error_code: ErrorCode::None, members };
         self.respond(to, Response::LeaveGroup(left), rules::LEAVE, Vec::new());
     }
 

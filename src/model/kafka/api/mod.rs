@@ -205,15 +205,13 @@ impl Coordinator {
             }
         }
         let is_heartbeat = matches!(request.body, Request::Heartbeat(_));
-        self.loaded_shard(group)
-            .map_err(|rejection| match rejection.error {
-                // Heartbeats succeed during loading, because sessions restart once the group is loaded.
-                ErrorCode::CoordinatorLoadInProgress if is_heartbeat => Rejection {
-                    error: ErrorCode::None,
-                    ..rejection
-                },
-                _ => rejection,
-            })
+        self.loaded_shard(group).map_err(|rejection| match rejection.error {
+            // Heartbeats succeed during loading, because sessions restart once the group is loaded.
+            ErrorCode::CoordinatorLoadInProgress if is_heartbeat => {
+                Rejection { error: ErrorCode::None, ..rejection }
+            }
+            _ => rejection,
+        })
     }
 
     /// Handles the APIs that do not address exactly one group.
@@ -225,30 +223,23 @@ impl Coordinator {
     ) -> Handled {
         let mut postponed = Vec::new();
         let (response, rule) = match &request.body {
-            Request::OffsetFetch(body) => (
-                self.handle_offset_fetch(body, request.version),
-                rules::FETCH,
-            ),
-            Request::DescribeGroups(groups) => (
-                self.handle_describe_groups(groups, request.version),
-                rules::DESCRIBE,
-            ),
+            Request::OffsetFetch(body) => {
+                (self.handle_offset_fetch(body, request.version), rules::FETCH)
+            }
+            Request::DescribeGroups(groups) => {
+                (self.handle_describe_groups(groups, request.version), rules::DESCRIBE)
+            }
             Request::ListGroups(body) => (self.handle_list_groups(body), rules::DESCRIBE),
-            Request::ConsumerGroupDescribe(groups) => (
-                self.handle_consumer_group_describe(&context.env, groups),
-                rules::DESCRIBE,
-            ),
+            Request::ConsumerGroupDescribe(groups) => {
+                (self.handle_consumer_group_describe(&context.env, groups), rules::DESCRIBE)
+            }
             Request::DeleteGroups(groups) => {
                 postponed = self.postponed_deletions(groups);
-                (
-                    self.handle_delete_groups(context, groups, &postponed),
-                    rules::DELETE,
-                )
+                (self.handle_delete_groups(context, groups, &postponed), rules::DELETE)
             }
-            Request::WriteTxnMarkers(markers) => (
-                self.handle_write_txn_markers(context, markers, topics),
-                rules::TRANSACTION,
-            ),
+            Request::WriteTxnMarkers(markers) => {
+                (self.handle_write_txn_markers(context, markers, topics), rules::TRANSACTION)
+            }
             _ => return Handled::WithoutGroup,
         };
         context.respond(&request.correlation_id, None, response, rule, Vec::new());
@@ -294,18 +285,15 @@ pub(super) fn error_response(
 ) -> Response {
     match &request.body {
         Request::JoinGroup(body) => {
-            let keeps_id = matches!(
-                error,
-                ErrorCode::InvalidGroupId | ErrorCode::InvalidSessionTimeout
-            );
+            let keeps_id =
+                matches!(error, ErrorCode::InvalidGroupId | ErrorCode::InvalidSessionTimeout);
             let member = keeps_id.then(|| body.member_id.clone());
             Response::JoinGroup(JoinGroupResponse::error(error, member.unwrap_or_default()))
         }
         Request::SyncGroup(_) => Response::SyncGroup(SyncGroupResponse::error(error)),
-        Request::LeaveGroup(_) => Response::LeaveGroup(LeaveGroupResponse {
-            error_code: error,
-            members: Vec::new(),
-        }),
+        Request::LeaveGroup(_) => {
+            Response::LeaveGroup(LeaveGroupResponse { error_code: error, members: Vec::new() })
+        }
         Request::ConsumerGroupHeartbeat(_) => {
             Response::ConsumerGroupHeartbeat(ConsumerGroupHeartbeatResponse::error(error))
         }

@@ -60,11 +60,7 @@ impl Commit<'_> {
             // One copy of a topic's name makes its partitions quick to compare.
             let known = context.env.topics.counts.get_key_value(&topic.name);
             let name = known.map_or(&topic.name, |(name, _)| name);
-            for partition in topic
-                .partitions
-                .iter()
-                .filter(|part| is_valid(&topic.name, part))
-            {
+            for partition in topic.partitions.iter().filter(|part| is_valid(&topic.name, part)) {
                 let offset = Offset {
                     offset: partition.committed_offset,
                     leader_epoch: partition.committed_leader_epoch,
@@ -141,11 +137,7 @@ impl Shard {
         }
         if !offsets.is_empty() {
             let stored = offsets.iter().map(|(at, offset)| (at, offset));
-            context.emit(
-                Some(group),
-                offsets_stored(stored, request.producer),
-                rules::COMMIT,
-            );
+            context.emit(Some(group), offsets_stored(stored, request.producer), rules::COMMIT);
             self.store.put_offsets(group, offsets, request.producer);
         }
         let response = request.response(&|topic, partition| {
@@ -181,10 +173,8 @@ impl Shard {
                 .filter_map(|(at, _)| Some((context.env.topics.id(&at.topic)?, at.partition)));
             return group.validate_commit(request.who, in_transaction, version, partitions);
         }
-        self.with_group(id, context, |handler| {
-            handler.admit_commit(request.who, in_transaction)
-        })
-        .unwrap_or(Ok(()))
+        self.with_group(id, context, |handler| handler.admit_commit(request.who, in_transaction))
+            .unwrap_or(Ok(()))
     }
 }
 
@@ -192,10 +182,8 @@ impl GroupContext<'_, '_> {
     /// Validates a commit to a classic group, where it also counts as a heartbeat.
     fn admit_commit(&mut self, who: &Identity, in_transaction: bool) -> Result<(), Rejection> {
         self.validate_commit(who, in_transaction)?;
-        let keeps_session = matches!(
-            self.group.state(),
-            GroupState::Stable | GroupState::PreparingRebalance
-        );
+        let keeps_session =
+            matches!(self.group.state(), GroupState::Stable | GroupState::PreparingRebalance);
         if keeps_session && !in_transaction {
             self.restart_session(&who.member_id, None);
         }
@@ -246,12 +234,10 @@ pub(super) fn has_no_known_partition(
     is_known: &dyn Fn(&str, i32) -> bool,
 ) -> bool {
     commit_of(request).is_some_and(|commit| {
-        let mut all = commit.topics.iter().flat_map(|topic| {
-            topic
-                .partitions
-                .iter()
-                .map(|at| (&topic.name, at.partition_index))
-        });
+        let mut all = commit
+            .topics
+            .iter()
+            .flat_map(|topic| topic.partitions.iter().map(|at| (&topic.name, at.partition_index)));
         !all.any(|(topic, partition)| is_known(topic, partition))
     })
 }

@@ -71,15 +71,9 @@ impl Shard {
                     }
                     ErrorCode::None
                 };
-                partitions.push(PartitionError {
-                    partition_index,
-                    error_code,
-                });
+                partitions.push(PartitionError { partition_index, error_code });
             }
-            answer.push(Topic {
-                name: topic.name.clone(),
-                partitions,
-            });
+            answer.push(Topic { name: topic.name.clone(), partitions });
         }
         if !removed.is_empty() {
             context.emit(

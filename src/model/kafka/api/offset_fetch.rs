@@ -52,11 +52,7 @@ fn fetch(
     exists: bool,
     require_stable: bool,
 ) -> GroupOffsets {
-    let offsets = if exists {
-        store.offsets(&request.group_id)
-    } else {
-        Arc::default()
-    };
+    let offsets = if exists { store.offsets(&request.group_id) } else { Arc::default() };
     let one = |topic: &Arc<str>, partition: i32| {
         let at = Partition::new(topic, partition);
         // This applies even if the group no longer exists.
@@ -66,48 +62,28 @@ fn fetch(
             partition_index: partition,
             committed_offset: offset.map_or(-1, |offset| offset.offset),
             committed_leader_epoch: offset.map_or(-1, |offset| offset.leader_epoch),
-            metadata: Some(
-                offset
-                    .map(|offset| offset.metadata.clone())
-                    .unwrap_or_default(),
-            ),
-            error_code: if is_unstable {
-                ErrorCode::UnstableOffsetCommit
-            } else {
-                ErrorCode::None
-            },
+            metadata: Some(offset.map(|offset| offset.metadata.clone()).unwrap_or_default()),
+            error_code: if is_unstable { ErrorCode::UnstableOffsetCommit } else { ErrorCode::None },
         }
     };
     let mut topics: Vec<Topic<FetchedOffset>> = Vec::new();
     match &request.topics {
-        Some(requested) => topics.extend(requested.iter().map(|topic| {
-            Topic {
-                name: topic.name.clone(),
-                partitions: topic
-                    .partitions
-                    .iter()
-                    .map(|partition| one(&topic.name, *partition))
-                    .collect(),
-            }
+        Some(requested) => topics.extend(requested.iter().map(|topic| Topic {
+            name: topic.name.clone(),
+            partitions:
+                topic.partitions.iter().map(|partition| one(&topic.name, *partition)).collect(),
         })),
         None => {
             for Partition { topic, partition } in offsets.keys() {
                 let offset = one(topic, *partition);
                 match topics.last_mut().filter(|last| last.name == *topic) {
                     Some(last) => last.partitions.push(offset),
-                    None => topics.push(Topic {
-                        name: topic.clone(),
-                        partitions: vec![offset],
-                    }),
+                    None => topics.push(Topic { name: topic.clone(), partitions: vec![offset] }),
                 }
             }
         }
     }
-    GroupOffsets {
-        group_id: request.group_id.clone(),
-        error_code: ErrorCode::None,
-        topics,
-    }
+    GroupOffsets { group_id: request.group_id.clone(), error_code: ErrorCode::None, topics }
 }
 
 /// Builds a group's error result. Before v2 there is no top-level error code, so each partition

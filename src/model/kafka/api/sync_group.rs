@@ -29,10 +29,7 @@ impl Shard {
         request: &SyncGroup,
     ) {
         let group = &request.group_id;
-        if self
-            .with_group(group, context, |handler| handler.sync(to, request))
-            .is_none()
-        {
+        if self.with_group(group, context, |handler| handler.sync(to, request)).is_none() {
             let response =
                 Response::SyncGroup(SyncGroupResponse::error(ErrorCode::UnknownMemberId));
             respond_unknown_group(context, to, group, response);
@@ -52,13 +49,8 @@ impl GroupContext<'_, '_> {
             let response = Response::SyncGroup(self.assignment_of(member));
             return self.respond(to, response, rules::SYNC, Vec::new());
         }
-        self.group
-            .members
-            .change(member, |member| member.sync = Some(to.clone()));
-        let what = EventKind::Parked {
-            request: to.name.clone(),
-            api: ApiKey::SyncGroup,
-        };
+        self.group.members.change(member, |member| member.sync = Some(to.clone()));
+        let what = EventKind::Parked { request: to.name.clone(), api: ApiKey::SyncGroup };
         self.emit(what, rules::SYNC);
         self.mark_synced(member);
         if self.group.leader.as_ref() == Some(member) {
@@ -101,9 +93,7 @@ impl GroupContext<'_, '_> {
             error_code: ErrorCode::None,
             protocol_type: self.group.protocol_type.clone(),
             protocol_name: self.group.protocol.clone(),
-            assignment: member
-                .map(|member| member.assignment.clone())
-                .unwrap_or_default(),
+            assignment: member.map(|member| member.assignment.clone()).unwrap_or_default(),
         }
     }
 

@@ -24,9 +24,7 @@ impl Coordinator {
         markers: &[Marker],
         topics: &Topics,
     ) -> Response {
-        let results = markers
-            .iter()
-            .map(|marker| self.end_transaction(context, marker, topics));
+        let results = markers.iter().map(|marker| self.end_transaction(context, marker, topics));
         Response::WriteTxnMarkers(results.collect())
     }
 
@@ -40,9 +38,8 @@ impl Coordinator {
         for topic in &marker.topics {
             let mut partitions = Vec::new();
             for &partition_index in &topic.partitions {
-                let shard = u32::try_from(partition_index)
-                    .ok()
-                    .filter(|_| *topic.name == *OFFSETS_TOPIC);
+                let shard =
+                    u32::try_from(partition_index).ok().filter(|_| *topic.name == *OFFSETS_TOPIC);
                 let shard =
                     shard.and_then(|partition| Some((partition, self.shards.get_mut(&partition)?)));
                 let error_code = match shard {
@@ -59,15 +56,9 @@ impl Coordinator {
                     _ if has_partition(topics, &topic.name, partition_index) => ErrorCode::None,
                     _ => ErrorCode::UnknownTopicOrPartition,
                 };
-                partitions.push(PartitionError {
-                    partition_index,
-                    error_code,
-                });
+                partitions.push(PartitionError { partition_index, error_code });
             }
-            ended.push(Topic {
-                name: topic.name.clone(),
-                partitions,
-            });
+            ended.push(Topic { name: topic.name.clone(), partitions });
         }
         (marker.producer_id, ended)
     }
@@ -76,10 +67,7 @@ impl Coordinator {
 impl Shard {
     fn end_transaction(&mut self, context: &mut HandlerContext<'_>, producer: i64, commit: bool) {
         for (group, offsets) in self.store.end_transaction(producer, commit) {
-            let what = EventKind::TransactionEnded {
-                producer: Some(producer),
-                commit,
-            };
+            let what = EventKind::TransactionEnded { producer: Some(producer), commit };
             context.emit(Some(&group), what, rules::TRANSACTION);
             if !offsets.is_empty() {
                 let what = offsets_stored(offsets.iter(), None);

@@ -22,10 +22,7 @@ pub(super) struct Sender {
 
 impl From<&Member> for Sender {
     fn from(member: &Member) -> Self {
-        Self {
-            member: member.clone(),
-            replaces: None,
-        }
+        Self { member: member.clone(), replaces: None }
     }
 }
 
@@ -97,11 +94,7 @@ impl ConsumerGroup {
             ..CurrentAssignment::clone(&old.current)
         };
         Ok(Sender {
-            member: Member {
-                id: id.clone(),
-                current: Arc::new(current),
-                ..old.clone()
-            },
+            member: Member { id: id.clone(), current: Arc::new(current), ..old.clone() },
             replaces: Some(old.id.clone()),
         })
     }
@@ -127,10 +120,6 @@ impl CurrentAssignment {
     fn includes(&self, owned: &TopicPartitions) -> bool {
         let assigned = by_topic(self.assigned.keys());
         let mut owned = owned.iter();
-        owned.all(|(topic, indexes)| {
-            assigned
-                .get(topic)
-                .is_some_and(|all| indexes.is_subset(all))
-        })
+        owned.all(|(topic, indexes)| assigned.get(topic).is_some_and(|all| indexes.is_subset(all)))
     }
 }

@@ -60,9 +60,7 @@ impl Shard {
         request: &InboundRequest,
         body: &JoinGroup,
     ) -> Result<Accepted, Rejection> {
-        let group = self
-            .consumer_group(&body.group_id)
-            .ok_or_else(group_not_found)?;
+        let group = self.consumer_group(&body.group_id).ok_or_else(group_not_found)?;
         let id = group.check_classic_join(context, body)?;
         let instance = body.group_instance_id.as_ref();
         let sender = match (instance, body.member_id.is_empty()) {
@@ -75,25 +73,13 @@ impl Shard {
         };
         let preferred = body.protocols.first().ok_or_else(inconsistent)?;
         let subscription = Subscription::decode(&preferred.metadata).map_err(|_| inconsistent())?;
-        let metadata = merge(
-            &sender.member.metadata,
-            &request.client_id,
-            body,
-            &subscription,
-        );
+        let metadata = merge(&sender.member.metadata, &request.client_id, body, &subscription);
         let owned = context.env.topics.identify(subscription.owned_partitions);
         let names = subscription.topics.iter();
         let listed_topics: Vec<Arc<str>> = names.map(|name| name.as_str().into()).collect();
-        let update = Update {
-            sender,
-            metadata,
-            listed_topics: &listed_topics,
-            owned: Some(&owned),
-        };
-        let replaced = group
-            .members
-            .with_instance(instance)
-            .filter(|old| !old.is_classic());
+        let update =
+            Update { sender, metadata, listed_topics: &listed_topics, owned: Some(&owned) };
+        let replaced = group.members.with_instance(instance).filter(|old| !old.is_classic());
         let replaced = BTreeSet::from_iter(replaced.map(|old| old.id.clone()));
         let result = if !replaced.is_empty()
             && group.downgrades_without(&replaced, 1, context.env.config)
@@ -135,10 +121,7 @@ impl ConsumerGroup {
     fn classic_member(&self, who: &Identity) -> Result<Member, Rejection> {
         let member = self.identify(&who.member_id, who.group_instance_id.as_ref())?;
         if !member.is_classic() {
-            return Err(Rejection::new(
-                ErrorCode::UnknownMemberId,
-                rules::CLASSIC_MEMBER,
-            ));
+            return Err(Rejection::new(ErrorCode::UnknownMemberId, rules::CLASSIC_MEMBER));
         }
         if member.current.epoch != who.generation_id {
             let rejection = Rejection::new(ErrorCode::IllegalGeneration, rules::GENERATION);
@@ -166,10 +149,7 @@ impl ConsumerContext<'_, '_> {
     fn classic_join(&mut self, update: &Update<'_>) -> Result<Accepted, Rejection> {
         let resolves_regexes = self.check_regexes(update)?;
         let member = self.update(update)?;
-        Ok(Accepted {
-            response: join_response(&member),
-            resolves_regexes,
-        })
+        Ok(Accepted { response: join_response(&member), resolves_regexes })
     }
 
     pub(super) fn classic_sync(&mut self, body: &SyncGroup) -> Result<Response, Rejection> {
@@ -223,10 +203,7 @@ fn merge(
 ) -> MemberMetadata {
     let subscribed = MemberMetadata::from(subscription);
     MemberMetadata {
-        instance: body
-            .group_instance_id
-            .clone()
-            .or_else(|| old.instance.clone()),
+        instance: body.group_instance_id.clone().or_else(|| old.instance.clone()),
         rack: subscribed.rack.or_else(|| old.rack.clone()),
         client_id: client_id.clone(),
         rebalance_timeout_ms: body.rebalance_timeout_ms,

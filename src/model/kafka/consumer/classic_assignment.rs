@@ -14,10 +14,7 @@ pub(super) fn encode_assignment<'p>(
     subscription: &[u8],
     topics: &TopicMetadata,
 ) -> Bytes {
-    let version = subscription
-        .first_chunk()
-        .copied()
-        .map_or(0, i16::from_be_bytes);
+    let version = subscription.first_chunk().copied().map_or(0, i16::from_be_bytes);
     let partitions = partitions.filter(|(topic, _)| topics.exists(topic));
     let assignment = Assignment {
         version: version.min(ASSIGNMENT_VERSION_MAX),

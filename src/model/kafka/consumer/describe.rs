@@ -47,9 +47,7 @@ impl ConsumerGroup {
             group_epoch: self.epoch,
             assignment_epoch: self.assignment_epoch,
             assignor_name: self.assignor(config).as_str(),
-            members: members
-                .map(|member| describe_member(member, topics))
-                .collect(),
+            members: members.map(|member| describe_member(member, topics)).collect(),
         }
     }
 }

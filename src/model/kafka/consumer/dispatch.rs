@@ -20,10 +20,9 @@ impl Shard {
         id: &Arc<str>,
     ) -> bool {
         let (result, rule) = match &request.body {
-            Request::ConsumerGroupHeartbeat(body) => (
-                self.consumer_heartbeat(context, request, body),
-                rules::CONSUMER_HEARTBEAT,
-            ),
+            Request::ConsumerGroupHeartbeat(body) => {
+                (self.consumer_heartbeat(context, request, body), rules::CONSUMER_HEARTBEAT)
+            }
             _ => match self.classic_request(context, request, id) {
                 Some(result) => (result, rules::CLASSIC_MEMBER),
                 None => return false,

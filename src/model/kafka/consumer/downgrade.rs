@@ -94,9 +94,7 @@ impl Shard {
         self.store.put_group(&group, group.assignments());
         self.insert_classic_group(context, group);
         if rebalances {
-            self.with_group(id, context, |handler| {
-                handler.prepare_rebalance(rules::DOWNGRADE)
-            });
+            self.with_group(id, context, |handler| handler.prepare_rebalance(rules::DOWNGRADE));
         }
     }
 

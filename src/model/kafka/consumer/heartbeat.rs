@@ -31,10 +31,7 @@ pub(super) struct Accepted {
 
 impl From<Response> for Accepted {
     fn from(response: Response) -> Self {
-        Self {
-            response,
-            resolves_regexes: false,
-        }
+        Self { response, resolves_regexes: false }
     }
 }
 
@@ -63,30 +60,19 @@ fn invalid_field(body: &ConsumerGroupHeartbeat, version: i16) -> Option<&'static
     let epoch = body.member_epoch;
     let joins = epoch == JOIN_EPOCH;
     let needs_id = version >= 1 || epoch > JOIN_EPOCH || epoch == LEAVE_EPOCH;
-    let owns_nothing = body
-        .topic_partitions
-        .as_ref()
-        .is_some_and(|owned| owned.is_empty());
+    let owns_nothing = body.topic_partitions.as_ref().is_some_and(|owned| owned.is_empty());
     let instance = body.instance_id.as_deref();
     let checks = [
         ("memberId", needs_id && is_blank(&body.member_id)),
         ("groupId", is_blank(&body.group_id)),
-        (
-            "instanceId",
-            instance.map_or(epoch == STATIC_LEAVE_EPOCH, is_blank),
-        ),
+        ("instanceId", instance.map_or(epoch == STATIC_LEAVE_EPOCH, is_blank)),
         ("rackId", body.rack_id.as_deref().is_some_and(is_blank)),
-        (
-            "rebalanceTimeoutMs",
-            joins && body.rebalance_timeout_ms.is_none(),
-        ),
+        ("rebalanceTimeoutMs", joins && body.rebalance_timeout_ms.is_none()),
         ("topicPartitions", joins && !owns_nothing),
         ("subscribedTopicNames", joins && !has_subscription(body)),
         ("memberEpoch", epoch < STATIC_LEAVE_EPOCH),
     ];
-    checks
-        .into_iter()
-        .find_map(|(field, is_invalid)| is_invalid.then_some(field))
+    checks.into_iter().find_map(|(field, is_invalid)| is_invalid.then_some(field))
 }
 
 const fn has_subscription(body: &ConsumerGroupHeartbeat) -> bool {
@@ -151,10 +137,7 @@ impl ConsumerContext<'_, '_> {
             body.rebalance_timeout_ms.is_some() && has_subscription(body) && update.owned.is_some();
         let (old, new) = (&update.sender.member.current, &member.current);
         let has_changed = !Arc::ptr_eq(old, new) && old.assigned != new.assigned;
-        Ok(Accepted {
-            response: self.accept(member, is_full || has_changed),
-            resolves_regexes,
-        })
+        Ok(Accepted { response: self.accept(member, is_full || has_changed), resolves_regexes })
     }
 
     /// Returns whether the heartbeat can only renew the session.
@@ -191,16 +174,13 @@ impl ConsumerContext<'_, '_> {
 
     fn heartbeat_sender(&mut self, body: &ConsumerGroupHeartbeat) -> Result<Sender, Rejection> {
         let (id, instance) = (&body.member_id, body.instance_id.as_ref());
-        self.group
-            .check_capacity(id, instance, self.context.env.config)?;
+        self.group.check_capacity(id, instance, self.context.env.config)?;
         if body.member_epoch == JOIN_EPOCH {
             let id = self.context.consumer_member_id(id);
             return self.group.admit(&id, instance, GroupType::Consumer);
         }
         let member = self.group.identify(id, instance)?;
-        member
-            .current
-            .check_epoch(body.member_epoch, body.topic_partitions.as_ref())?;
+        member.current.check_epoch(body.member_epoch, body.topic_partitions.as_ref())?;
         Ok(member.into())
     }
 }
@@ -219,17 +199,13 @@ fn merge(
         instance: latest(&body.instance_id, &old.instance),
         rack: latest(&body.rack_id, &old.rack),
         client_id: client_id.clone(),
-        rebalance_timeout_ms: body
-            .rebalance_timeout_ms
-            .unwrap_or(old.rebalance_timeout_ms),
+        rebalance_timeout_ms: body.rebalance_timeout_ms.unwrap_or(old.rebalance_timeout_ms),
         topics: match &body.subscribed_topic_names {
             Some(names) => Arc::new(names.iter().cloned().collect()),
             None => old.topics.clone(),
         },
         regex: latest(&body.subscribed_topic_regex, &old.regex).filter(|regex| !regex.is_empty()),
-        assignor: assignor
-            .and_then(|name| config.assignor(name))
-            .or(old.assignor),
+        assignor: assignor.and_then(|name| config.assignor(name)).or(old.assignor),
         classic: None,
     }
 }

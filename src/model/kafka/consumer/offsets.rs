@@ -25,17 +25,11 @@ impl ConsumerGroup {
         }
         let member = self.identify(&who.member_id, None)?;
         if !in_transaction && !member.is_classic() && version < MEMBER_EPOCH_SINCE {
-            return Err(Rejection::new(
-                ErrorCode::UnsupportedVersion,
-                rules::COMMIT_EPOCH,
-            ));
+            return Err(Rejection::new(ErrorCode::UnsupportedVersion, rules::COMMIT_EPOCH));
         }
         let current = &member.current;
         let was_held = |partition: Partition| {
-            let since = current
-                .assigned
-                .get(&partition)
-                .or(current.revoking.get(&partition));
+            let since = current.assigned.get(&partition).or(current.revoking.get(&partition));
             since.is_some_and(|since| *since <= epoch)
         };
         if epoch == current.epoch || epoch < current.epoch && partitions.all(was_held) {

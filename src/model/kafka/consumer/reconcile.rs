@@ -78,11 +78,7 @@ impl Reconciliation<'_> {
         if !surplus.is_empty() && self.may_own_any(&surplus) {
             return Some(self.revoke(kept, surplus));
         }
-        Some(CurrentAssignment {
-            previous_epoch: current.epoch,
-            assigned: kept,
-            ..current.clone()
-        })
+        Some(CurrentAssignment { previous_epoch: current.epoch, assigned: kept, ..current.clone() })
     }
 
     /// The member stays in its epoch until it acknowledges the revocation.

@@ -25,9 +25,7 @@ impl Shard {
     ) -> Result<(), Rejection> {
         let id = &body.group_id;
         let group = self.consumer_group(id).ok_or_else(group_not_found)?;
-        let member = group
-            .identify(&body.member_id, body.instance_id.as_ref())?
-            .clone();
+        let member = group.identify(&body.member_id, body.instance_id.as_ref())?.clone();
         if body.member_epoch == STATIC_LEAVE_EPOCH {
             self.with_consumer_group(id, context, |handler| handler.release_instance(member));
         } else {
@@ -42,9 +40,7 @@ impl Shard {
         context: &mut HandlerContext<'_>,
         body: &LeaveGroup,
     ) -> Result<Response, Rejection> {
-        let group = self
-            .consumer_group(&body.group_id)
-            .ok_or_else(group_not_found)?;
+        let group = self.consumer_group(&body.group_id).ok_or_else(group_not_found)?;
         let (mut leaving, mut members) = (BTreeSet::new(), Vec::new());
         for (id, instance) in &body.members {
             let found = match group.members.with_instance(instance.as_ref()) {
@@ -61,10 +57,7 @@ impl Shard {
         if !leaving.is_empty() {
             self.remove_consumers(context, &body.group_id, &leaving, rules::LEAVE);
         }
-        Ok(Response::LeaveGroup(LeaveGroupResponse {
-            error_code: ErrorCode::None,
-            members,
-        }))
+        Ok(Response::LeaveGroup(LeaveGroupResponse { error_code: ErrorCode::None, members }))
     }
 
     /// Removes members. If only classic members remain, the group is downgraded.
@@ -113,9 +106,7 @@ impl ConsumerContext<'_, '_> {
         current.epoch = STATIC_LEAVE_EPOCH;
         current.revoking.clear();
         current.assigned.values_mut().for_each(|epoch| *epoch = 0);
-        let what = EventKind::StaticMemberLeft {
-            member: member.id.clone(),
-        };
+        let what = EventKind::StaticMemberLeft { member: member.id.clone() };
         self.emit(what, rules::INSTANCE_RELEASE);
         self.write().set_current(&member.id, &member.current);
     }

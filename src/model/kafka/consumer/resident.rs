@@ -78,21 +78,14 @@ impl ConsumerContext<'_, '_> {
             GroupState::Empty | GroupState::Assigning => rules::GROUP_EPOCH,
             _ => rules::RECONCILIATION,
         };
-        let what = EventKind::StateChanged {
-            from,
-            to,
-            generation: self.group.epoch,
-        };
+        let what = EventKind::StateChanged { from, to, generation: self.group.epoch };
         self.emit(what, rule);
     }
 
     /// Restarts the timers after loading. Even classic members get the broker's session timeout.
     fn resume(&mut self) {
         let group = Arc::clone(self.group);
-        let what = EventKind::GroupLoaded {
-            state: group.state(),
-            generation: group.epoch,
-        };
+        let what = EventKind::GroupLoaded { state: group.state(), generation: group.epoch };
         self.emit(what, rules::LOAD);
         let session_ms = self.context.env.config.group_consumer_session_timeout_ms;
         // The sessions expire together, in an order that decides whether a mixed group downgrades.

@@ -54,10 +54,7 @@ impl ConsumerContext<'_, '_> {
         if partitions > PARTITIONS_MAX {
             // The rejection only ends the request. `Cluster::check_size` then stops the simulation.
             self.context.out.excess_partitions = Some(partitions);
-            return Err(Rejection::new(
-                ErrorCode::UnknownServerError,
-                rules::TARGET_ASSIGNMENT,
-            ));
+            return Err(Rejection::new(ErrorCode::UnknownServerError, rules::TARGET_ASSIGNMENT));
         }
         let mut input = self.assignor_input(topics, order);
         restore_request_order(&mut input, update);
@@ -69,10 +66,8 @@ impl ConsumerContext<'_, '_> {
             true => SubscriptionType::Homogeneous,
             false => SubscriptionType::Heterogeneous,
         };
-        let stored = StoredState {
-            subscriptions,
-            target_topic_counts: &self.target_topic_counts(order),
-        };
+        let stored =
+            StoredState { subscriptions, target_topic_counts: &self.target_topic_counts(order) };
         let assigned = algorithm.assign_as(&input, stored).map_err(|exception| {
             Rejection::new(ErrorCode::UnknownServerError, rules::TARGET_ASSIGNMENT)
                 .with("exception", exception.as_str())
@@ -93,19 +88,13 @@ impl ConsumerContext<'_, '_> {
         group.assignment_epoch = epoch;
         group.assigned_at = Some(now);
         let assignor = assignor.as_str();
-        self.emit(
-            EventKind::TargetAssigned { epoch, assignor },
-            rules::TARGET_ASSIGNMENT,
-        );
+        self.emit(EventKind::TargetAssigned { epoch, assignor }, rules::TARGET_ASSIGNMENT);
         Ok(())
     }
 
     fn assignor_input(&self, topics: Vec<(TopicId, u32)>, order: &[Arc<str>]) -> assignor::Group {
         let topics = topics.into_iter().map(|(id, partitions)| {
-            let topic = assignor::Topic {
-                id: id.uuid(),
-                ..assignor::Topic::of(partitions)
-            };
+            let topic = assignor::Topic { id: id.uuid(), ..assignor::Topic::of(partitions) };
             (id.name, topic)
         });
         let members = order.iter().filter_map(|id| self.group.members.get(id));
@@ -124,14 +113,13 @@ impl ConsumerContext<'_, '_> {
     }
 
     fn assignor_member(&self, member: &Member) -> assignor::Member {
-        let owned = member
-            .target
-            .iter()
-            .filter(|(topic, _)| self.context.env.topics.exists(topic))
-            .map(|(topic, index)| assignor::Partition {
-                topic: topic.name.clone(),
-                partition: *index,
-            });
+        let owned =
+            member.target.iter().filter(|(topic, _)| self.context.env.topics.exists(topic)).map(
+                |(topic, index)| assignor::Partition {
+                    topic: topic.name.clone(),
+                    partition: *index,
+                },
+            );
         assignor::Member {
             id: member.id.clone(),
             instance: member.metadata.instance.clone(),
@@ -149,8 +137,6 @@ fn restore_request_order(input: &mut assignor::Group, update: &Update<'_>) {
     if let Some(sender) = input.members.iter_mut().find(|member| member.id == *id) {
         let listed = update.listed_topics.iter().enumerate().rev();
         let positions: BTreeMap<&str, usize> = listed.map(|(at, name)| (&**name, at)).collect();
-        sender
-            .topics
-            .sort_by_cached_key(|name| positions.get(&**name).copied());
+        sender.topics.sort_by_cached_key(|name| positions.get(&**name).copied());
     }
 }

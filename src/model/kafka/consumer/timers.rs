@@ -72,10 +72,7 @@ impl MemberTimer {
             *pending = moved;
             return;
         }
-        let kind = TimerKind::Consumer {
-            timer: self.clone(),
-            epoch,
-        };
+        let kind = TimerKind::Consumer { timer: self.clone(), epoch };
         let replaced = timers.insert(self, context.schedule(ms, kind));
         context.out.timers.cancel(replaced);
     }
@@ -85,12 +82,9 @@ impl ConsumerContext<'_, '_> {
     /// Starts or restarts a timer with the member's own timeout.
     pub(super) fn start_timer(&mut self, member: &Member, timeout: Timeout) {
         let ms: i64 = match (timeout, &member.metadata.classic) {
-            (Timeout::Session, None) => self
-                .context
-                .env
-                .config
-                .group_consumer_session_timeout_ms
-                .into(),
+            (Timeout::Session, None) => {
+                self.context.env.config.group_consumer_session_timeout_ms.into()
+            }
             (Timeout::Session, Some(classic)) => classic.session_timeout_ms.into(),
             _ => member.metadata.rebalance_timeout_ms.into(),
         };
@@ -120,11 +114,7 @@ impl ConsumerContext<'_, '_> {
     }
 
     fn timer(&self, member: &Arc<str>, timeout: Timeout) -> MemberTimer {
-        MemberTimer {
-            group: self.group.id.clone(),
-            member: member.clone(),
-            timeout,
-        }
+        MemberTimer { group: self.group.id.clone(), member: member.clone(), timeout }
     }
 }
 

@@ -96,18 +96,12 @@ impl ConsumerContext<'_, '_> {
         let id = member.id.clone();
         if let Some(old) = replaces.clone() {
             self.write().remove(&old);
-            self.emit(
-                EventKind::MemberReplaced { old, member: id },
-                rules::INSTANCE_RELEASE,
-            );
+            self.emit(EventKind::MemberReplaced { old, member: id }, rules::INSTANCE_RELEASE);
         } else if self.group.members.get(&id).is_none() {
             self.emit(EventKind::MemberAdded { member: id }, rules::NEW_MEMBER);
         }
         let group = self.write();
-        group.put(Member {
-            metadata: Arc::new(update.metadata.clone()),
-            ..member.clone()
-        });
+        group.put(Member { metadata: Arc::new(update.metadata.clone()), ..member.clone() });
         group.drop_unused_regexes();
     }
 
@@ -121,9 +115,7 @@ impl ConsumerContext<'_, '_> {
         let id = &update.sender.member.id;
         let mut order = before.members.table_order();
         order.extend(before.members.get(id).is_none().then(|| id.clone()));
-        let assignor = self
-            .group
-            .assignor_for(&update.metadata, self.context.env.config);
+        let assignor = self.group.assignor_for(&update.metadata, self.context.env.config);
         self.assign(assignor, &order, update, is_homogeneous)
     }
 
@@ -131,10 +123,8 @@ impl ConsumerContext<'_, '_> {
     pub(super) fn reconcile(&mut self, update: &Update<'_>, has_target: bool) -> Member {
         let (old, new) = (&update.sender.member, &update.metadata);
         let mut member = self.group.members.get(&old.id).unwrap_or(old).clone();
-        let without_target = (!has_target).then(|| Member {
-            target: Arc::default(),
-            ..member.clone()
-        });
+        let without_target =
+            (!has_target).then(|| Member { target: Arc::default(), ..member.clone() });
         let reconciliation = Reconciliation {
             group: self.group,
             topics: self.context.env.topics,

@@ -117,11 +117,7 @@ fn convert_group(old: &Group, topics: &TopicMetadata) -> Result<ConsumerGroup, R
     let order = java::iteration_order(hashes, java::DEFAULT_CAPACITY);
     for member in order.into_iter().filter_map(|index| members.get(index)) {
         let member = convert_member(member, old, topics)?;
-        if member
-            .current
-            .held()
-            .any(|partition| group.members.held.of(partition) > 0)
-        {
+        if member.current.held().any(|partition| group.members.held.of(partition) > 0) {
             return Err(exception("partition-assigned-twice"));
         }
         group.put(member);
@@ -157,10 +153,7 @@ fn convert_member(
         current: Arc::new(CurrentAssignment {
             epoch,
             previous_epoch: epoch,
-            assigned: target
-                .iter()
-                .map(|partition| (partition.clone(), epoch))
-                .collect(),
+            assigned: target.iter().map(|partition| (partition.clone(), epoch)).collect(),
             ..CurrentAssignment::default()
         }),
         target: Arc::new(target),

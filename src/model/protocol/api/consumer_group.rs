@@ -40,10 +40,7 @@ impl TopicId {
         let numbered = text.rsplit_once('#');
         let numbered = numbered.and_then(|(name, number)| Some((name, number.parse().ok()?)));
         let (name, incarnation) = numbered.unwrap_or((text, 0));
-        Self {
-            name: name.into(),
-            incarnation,
-        }
+        Self { name: name.into(), incarnation }
     }
 
     /// Returns the UUID: the name's XXH64 in the high half, the incarnation plus 1 in the low half.

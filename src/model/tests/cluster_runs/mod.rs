@@ -8,13 +8,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use recording::Recording;
 
-const FAULTS: [&str; 5] = [
-    "broker-kill",
-    "controlled-shutdown",
-    "consumer-crash",
-    "slow-poll",
-    "static-restart",
-];
+const FAULTS: [&str; 5] =
+    ["broker-kill", "controlled-shutdown", "consumer-crash", "slow-poll", "static-restart"];
 
 /// What happened, in order, by subject.
 #[derive(Default)]
@@ -44,10 +39,7 @@ impl Sequences {
 
     /// The number of repeated lookups depends on Java's random backoff.
     fn coordinator(&mut self, consumer: &str, is_first: bool) {
-        let item = format!(
-            "finds the {} coordinator",
-            if is_first { "first" } else { "new" }
-        );
+        let item = format!("finds the {} coordinator", if is_first { "first" } else { "new" });
         if self.0.get(consumer).and_then(|items| items.last()) != Some(&item) {
             self.push(consumer.to_owned(), item);
         }
@@ -88,10 +80,7 @@ fn the_model_gives_the_states_errors_and_recovery_of_real_kafka() {
         let run = Recording::read(&name);
         let report = orrery_scenario::run(&script::scenario(&run), None);
         assert_eq!(report.to_text(&name), "");
-        let (real, recovery_ms) = (
-            run.sequences(),
-            simulated::recovery_ms(&run, &report.events),
-        );
+        let (real, recovery_ms) = (run.sequences(), simulated::recovery_ms(&run, &report.events));
         let own = real.differences(&simulated::sequences(&run, &report.events));
         differences.extend(own.iter().map(|difference| format!("{name}: {difference}")));
         if recovery_ms.abs_diff(run.recovery_ms) > run.heartbeat_interval_ms() {

@@ -146,21 +146,13 @@ impl Recording {
         let mut responses: Vec<_> = self.exchanges[consumer].iter().collect();
         responses.sort_by_key(|exchange| exchange.answered_at);
         let mut responses = responses.into_iter().peekable();
-        for call in self
-            .assignments
-            .iter()
-            .filter(|call| call.consumer == consumer)
-        {
+        for call in self.assignments.iter().filter(|call| call.consumer == consumer) {
             while let Some(exchange) =
                 responses.next_if(|exchange| exchange.answered_at <= Some(call.at))
             {
                 self.add_response(consumer, exchange, sequences);
             }
-            let verb = if call.event == "assigned" {
-                "gains"
-            } else {
-                "loses"
-            };
+            let verb = if call.event == "assigned" { "gains" } else { "loses" };
             sequences.partitions(self, consumer, verb, &call.partitions);
         }
         for exchange in responses {
@@ -170,10 +162,7 @@ impl Recording {
 
     fn add_response(&self, consumer: &str, exchange: &Exchange, sequences: &mut Sequences) {
         if exchange.api == "FindCoordinator" && exchange.error == "NONE" {
-            sequences.coordinator(
-                consumer,
-                exchange.detail == self.offsets_partition["leader"],
-            );
+            sequences.coordinator(consumer, exchange.detail == self.offsets_partition["leader"]);
         } else if !self.is_error_while_loading(exchange) {
             sequences.error(consumer, &exchange.api, &exchange.error);
         }

@@ -6,11 +6,7 @@ use serde_json::{Value, json};
 use super::recording::{Action, Recording};
 
 pub fn scenario(run: &Recording) -> Scenario {
-    let mut steps: Vec<_> = run
-        .actions
-        .iter()
-        .flat_map(|action| steps(run, action))
-        .collect();
+    let mut steps: Vec<_> = run.actions.iter().flat_map(|action| steps(run, action)).collect();
     steps.push(json!({"at": run.end_at, "expectReaders": run.group_id, "is": {"unread": 0, "maxReaders": 1}}));
     let file = json!({
         "scenario": 1, "name": run.fault, "title": run.fault, "flavor": "kafka", "elections": "auto",
@@ -21,11 +17,7 @@ pub fn scenario(run: &Recording) -> Scenario {
 }
 
 fn steps(run: &Recording, action: &Action) -> Vec<Value> {
-    let (at, id, broker) = (
-        action.at,
-        action.consumer.as_deref(),
-        run.first_coordinator(),
-    );
+    let (at, id, broker) = (action.at, action.consumer.as_deref(), run.first_coordinator());
     match action.action.as_str() {
         "start" => vec![start_step(run, id.unwrap(), at)],
         "close" => vec![json!({"at": at, "client": "stop", "id": id})],
@@ -67,8 +59,5 @@ fn start_time(run: &Recording, id: &str, launched_at: u64) -> u64 {
     let first = requests.next().unwrap().sent_at;
     let last = requests
         .rfind(|request| request.api == "ConsumerGroupHeartbeat" && request.sent_at < run.fault_at);
-    first
-        + last.map_or(0, |last| {
-            (last.sent_at - first) % run.heartbeat_interval_ms()
-        })
+    first + last.map_or(0, |last| (last.sent_at - first) % run.heartbeat_interval_ms())
 }

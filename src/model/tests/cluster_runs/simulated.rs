@@ -49,28 +49,17 @@ pub fn sequences(run: &Recording, events: &[Event]) -> Sequences {
 
 pub fn recovery_ms(run: &Recording, events: &[Event]) -> u64 {
     let (before, after) = events.split_at(events.partition_point(|event| event.at < run.fault_at));
-    let fault = run
-        .actions
-        .iter()
-        .find(|action| action.at == run.fault_at)
-        .unwrap();
+    let fault = run.actions.iter().find(|action| action.at == run.fault_at).unwrap();
     let recovered_at = match &fault.consumer {
         Some(consumer) => {
-            let own = before
-                .iter()
-                .rev()
-                .filter(|event| event.client.as_deref() == Some(consumer));
+            let own = before.iter().rev().filter(|event| event.client.as_deref() == Some(consumer));
             own.filter_map(assignment)
                 .take(1)
                 .flatten()
                 .map(|partition| reassigned_at(partition, after))
                 .max()
         }
-        None => run
-            .exchanges
-            .keys()
-            .map(|consumer| reconnected_at(run, consumer, after))
-            .max(),
+        None => run.exchanges.keys().map(|consumer| reconnected_at(run, consumer, after)).max(),
     };
     recovered_at.unwrap() - run.fault_at
 }
@@ -83,12 +72,7 @@ fn reassigned_at(partition: i32, events: &[Event]) -> u64 {
 /// The time of the consumer's first successful heartbeat to the new coordinator.
 fn reconnected_at(run: &Recording, consumer: &str, events: &[Event]) -> u64 {
     let succeeds = |event: &&Event| match &event.what {
-        EventKind::Answered {
-            request,
-            api: Some(api),
-            error: ErrorCode::None,
-            ..
-        } => {
+        EventKind::Answered { request, api: Some(api), error: ErrorCode::None, .. } => {
             api.is_heartbeat()
                 && request.split('/').next() == Some(consumer)
                 && event.broker != Some(run.first_coordinator().into())

@@ -35,10 +35,7 @@ impl<'r> Chain<'r> {
                 });
             }
             Kind::ClientAssigned { .. } => {
-                let last = self
-                    .revocations
-                    .iter_mut()
-                    .rfind(|own| own.consumer == consumer)?;
+                let last = self.revocations.iter_mut().rfind(|own| own.consumer == consumer)?;
                 last.time.end = last.time.end.min(event.at);
             }
             _ => {}

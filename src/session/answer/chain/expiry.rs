@@ -32,15 +32,13 @@ impl<'r> Chain<'r> {
                     self.expired.remove(&key(own));
                 }
             }
-            Kind::TopicChanged {
-                topic,
-                partitions: 0,
-            } => self.expired.retain(|(own, _), _| **own != **topic),
+            Kind::TopicChanged { topic, partitions: 0 } => {
+                self.expired.retain(|(own, _), _| **own != **topic)
+            }
             Kind::ClientAssigned { partitions } => {
                 let settings = self.settings(event.client.as_deref()?, event.at)?;
                 let expiry = self.expiry_of(partitions)?;
-                self.resets
-                    .push((event.at, settings.auto_offset_reset, expiry));
+                self.resets.push((event.at, settings.auto_offset_reset, expiry));
             }
             _ => {}
         }

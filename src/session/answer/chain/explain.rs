@@ -41,12 +41,7 @@ impl<'r> Chain<'r> {
         }
         let mut major = BTreeMap::<_, Vec<_>>::new();
         for (&(wait, source), times) in &self.waits {
-            let ms = covered(
-                times
-                    .iter()
-                    .filter(|time| (time.end > pause.end) == is_open),
-                pause,
-            );
+            let ms = covered(times.iter().filter(|time| (time.end > pause.end) == is_open), pause);
             // Every rebalance waits for up to two heartbeats and a few batches. Such a wait counts
             // as a root cause only if it can last half of the pause.
             let is_half = |ms: Millis| 2 * ms >= pause.end - pause.start;
@@ -65,16 +60,10 @@ impl<'r> Chain<'r> {
         }
         // Members with the same fault count as one root cause: without one of them, the group would
         // still wait for the others.
-        let by_fault = grouped(
-            root_causes
-                .into_iter()
-                .map(|(name, fault)| (fault, Arc::from(name))),
-        );
-        let origins = Vec::from_iter(
-            by_fault
-                .into_iter()
-                .map(|(fault, names)| Origin { names, fault }),
-        );
+        let by_fault =
+            grouped(root_causes.into_iter().map(|(name, fault)| (fault, Arc::from(name))));
+        let origins =
+            Vec::from_iter(by_fault.into_iter().map(|(fault, names)| Origin { names, fault }));
         match (origins.as_slice(), major.pop_last()) {
             (&[Origin { fault, .. }], Some((wait, names))) => {
                 let wait = self.with_both_timers(wait, &names, pause);
@@ -102,14 +91,11 @@ impl<'r> Chain<'r> {
             .map(|((wait, _), _)| *wait)
             .filter(|own| matches!(own, Wait::PollTimeout(_) | Wait::Session { .. }));
         match Vec::from_iter(BTreeSet::from_iter(timers))[..] {
-            [
-                poll @ Wait::PollTimeout(poll_ms),
-                session @ Wait::Session { is_classic, ms },
-            ] if [poll, session].contains(&wait) => Wait::PollAndSession {
-                poll_ms,
-                is_classic,
-                ms,
-            },
+            [poll @ Wait::PollTimeout(poll_ms), session @ Wait::Session { is_classic, ms }]
+                if [poll, session].contains(&wait) =>
+            {
+                Wait::PollAndSession { poll_ms, is_classic, ms }
+            }
             _ => wait,
         }
     }
@@ -141,9 +127,7 @@ impl<'r> Chain<'r> {
             return expiry;
         }
         let mut others = self.polling.iter().filter(|other| **other != id);
-        if self
-            .faults_outside_group(0, Millis::MAX)
-            .any(|(other, _)| other != id)
+        if self.faults_outside_group(0, Millis::MAX).any(|(other, _)| other != id)
             || others.any(|other| self.settings(other, end).is_some_and(overruns))
         {
             return None;
@@ -173,15 +157,11 @@ impl<'r> Chain<'r> {
                 !overruns(settings) && self.faults_outside_group(start, end).next().is_none();
             return could_commit.then(|| Explanation::NoAutoCommit(id.into()));
         }
-        let own = self
-            .fault(id, start..start)
-            .filter(|(_, fault)| *fault != Fault::Close);
+        let own = self.fault(id, start..start).filter(|(_, fault)| *fault != Fault::Close);
         let awaited = |wanted, end| {
             let meets = |time: &Range<Millis>| time.start <= end && start <= time.end;
-            let mut waits = self
-                .waits
-                .iter()
-                .filter(|((wait, (name, _)), _)| *wait == wanted && *name != id);
+            let mut waits =
+                self.waits.iter().filter(|((wait, (name, _)), _)| *wait == wanted && *name != id);
             waits.find_map(|((_, source), times)| times.iter().any(meets).then_some(*source))
         };
         // A rebalance in progress is a second possible cause, so neither is named.

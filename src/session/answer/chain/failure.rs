@@ -30,9 +30,7 @@ impl<'r> Chain<'r> {
                 }
             }
             Kind::ProtocolChosen { protocol } if protocol.is_empty() => {
-                let joined = self
-                    .by_seniority()
-                    .filter(|(id, _)| self.polling.contains(id));
+                let joined = self.by_seniority().filter(|(id, _)| self.polling.contains(id));
                 let why = assignor_mismatch(joined)?.and(Explanation::NoAssignorChosen);
                 (self.failures).extend(self.polling.iter().map(|id| (*id, why.clone())));
             }
@@ -104,17 +102,13 @@ impl<'r> Chain<'r> {
                 .filter(|_| policy == MigrationPolicy::Disabled)
                 .or_else(|| assignor_mismatch(self.by_seniority().chain([(id, own)]))),
             ErrorCode::GroupIdNotFound => migration().filter(|_| !policy.allows_upgrade()),
-            ErrorCode::UnsupportedAssignor => own
-                .remote_assignor
-                .clone()
-                .map(Explanation::UnknownAssignor),
+            ErrorCode::UnsupportedAssignor => {
+                own.remote_assignor.clone().map(Explanation::UnknownAssignor)
+            }
             ErrorCode::UnreleasedInstanceId => {
                 let mut members = self.by_seniority();
                 let (holder, _) = members.find(|(_, other)| other.instance == own.instance)?;
-                Some(Explanation::InstanceHeld(
-                    holder.into(),
-                    own.instance.clone()?,
-                ))
+                Some(Explanation::InstanceHeld(holder.into(), own.instance.clone()?))
             }
             _ => None,
         }

@@ -48,10 +48,7 @@ impl<'r> Chain<'r> {
     fn follow_step(&mut self, action: &'r Action, at: Millis) -> Option<()> {
         let is_start = matches!(action, Action::Client { command, .. } if matches!(**command, Command::Start(_) | Command::StartAll(..)));
         let mut starts = self.starts.values().flatten();
-        if starts
-            .next()
-            .is_some_and(|(first, _)| !is_start || *first < at)
-        {
+        if starts.next().is_some_and(|(first, _)| !is_start || *first < at) {
             self.first_change.get_or_insert(at);
         }
         let (id, fault) = match action {
@@ -128,26 +125,13 @@ impl<'r> Chain<'r> {
                 let ms = settings.max_poll_interval_ms;
                 if fault.is_none() && settings.poll_ms > 0 {
                     let time = at..at + Millis::from(settings.poll_ms);
-                    self.faults
-                        .entry(id)
-                        .or_default()
-                        .insert(0, (Fault::Overrun, time));
+                    self.faults.entry(id).or_default().insert(0, (Fault::Overrun, time));
                 }
                 let stall = fault.filter(|(_, fault)| *fault == Fault::Stall);
-                self.add(
-                    Wait::PollTimeout(ms),
-                    stall,
-                    at.saturating_sub(ms.into())..at,
-                )
+                self.add(Wait::PollTimeout(ms), stall, at.saturating_sub(ms.into())..at)
             }
-            Kind::ClientCalled {
-                api: ApiKey::Heartbeat,
-                ..
-            }
-            | Kind::ClientStateChanged {
-                to: MemberState::Reconciling,
-                ..
-            } => {
+            Kind::ClientCalled { api: ApiKey::Heartbeat, .. }
+            | Kind::ClientStateChanged { to: MemberState::Reconciling, .. } => {
                 self.await_poll(id, at);
                 let (source, since) = self.trigger?;
                 let ms = run.simulation().clients().get(id)?.heartbeat_interval_ms();
@@ -214,10 +198,7 @@ impl<'r> Chain<'r> {
                 self.end(Wait::Coordinator, outage, at)
             }
             Kind::TopicChanged { topic, .. } => {
-                self.faults
-                    .entry(topic)
-                    .or_default()
-                    .push((Fault::Topic, at..at));
+                self.faults.entry(topic).or_default().push((Fault::Topic, at..at));
                 self.trigger.replace(((topic, Fault::Topic), at)).map(drop)
             }
             Kind::MemberAdded { member } | Kind::MemberReplaced { member, .. } => {
@@ -232,10 +213,8 @@ impl<'r> Chain<'r> {
                 self.members.insert(member, (id, at));
                 // A consumer that was removed joins again without having started.
                 let is_new = self.starts.get(id)?.iter().any(|(start, _)| *start == at);
-                let is_alone = self
-                    .last_change
-                    .replace(at)
-                    .is_none_or(|last| last + NOTICE_MS < at);
+                let is_alone =
+                    self.last_change.replace(at).is_none_or(|last| last + NOTICE_MS < at);
                 self.trigger = (is_new && is_alone).then_some(((id, Fault::Join), at));
                 None
             }
@@ -249,18 +228,12 @@ impl<'r> Chain<'r> {
                 error: ErrorCode::None,
                 ..
             } => self.await_poll(sender(request)?, at),
-            Kind::StateChanged {
-                to: GroupState::PreparingRebalance,
-                ..
-            } => {
+            Kind::StateChanged { to: GroupState::PreparingRebalance, .. } => {
                 self.preparing_since = Some(at);
                 self.absent.clear();
                 None
             }
-            Kind::StateChanged {
-                to: GroupState::CompletingRebalance,
-                ..
-            } => {
+            Kind::StateChanged { to: GroupState::CompletingRebalance, .. } => {
                 let time = self.preparing_since.take()?..at;
                 match self.former.take() {
                     Some(id) if Some(id) == broker => {
@@ -271,10 +244,8 @@ impl<'r> Chain<'r> {
                         self.add(Wait::InitialDelay, self.cause_of_no_consumer, time)
                     }
                     None if matches!(event.because.timer()?, Timer::Round | Timer::JoinPhase) => {
-                        let idle = self
-                            .members
-                            .values()
-                            .filter(|(id, _)| !self.polling.contains(id));
+                        let idle =
+                            self.members.values().filter(|(id, _)| !self.polling.contains(id));
                         let idle =
                             Vec::from_iter(idle.filter_map(|(id, _)| self.fault(id, at..at)));
                         self.absent.extend(idle);

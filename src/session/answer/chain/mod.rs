@@ -68,13 +68,7 @@ pub(super) struct Chain<'r> {
 
 impl<'r> Chain<'r> {
     fn settings(&self, id: &str, at: Millis) -> Option<&'r Settings> {
-        Some(
-            self.starts
-                .get(id)?
-                .iter()
-                .rfind(|(start, _)| *start <= at)?
-                .1,
-        )
+        Some(self.starts.get(id)?.iter().rfind(|(start, _)| *start <= at)?.1)
     }
 
     /// The consumer's latest fault that overlaps `within`. Both ends of the range are inclusive.
@@ -100,8 +94,5 @@ pub(super) const fn commits(settings: &Settings) -> bool {
 
 /// Whether each batch outlasts a timeout of the group, and so is an incident by itself.
 pub(super) fn overruns(settings: &Settings) -> bool {
-    settings.poll_ms
-        > settings
-            .max_poll_interval_ms
-            .min(settings.session_timeout_ms)
+    settings.poll_ms > settings.max_poll_interval_ms.min(settings.session_timeout_ms)
 }

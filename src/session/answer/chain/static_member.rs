@@ -37,19 +37,12 @@ impl<'r> Chain<'r> {
                 }
             }
             Kind::MemberReplaced { old, .. } => {
-                let vacancy = self
-                    .vacancies
-                    .iter_mut()
-                    .rfind(|own| *own.member == **old)?;
+                let vacancy = self.vacancies.iter_mut().rfind(|own| *own.member == **old)?;
                 vacancy.successor = Some(Successor::Replaces(requester(event)?.into()));
             }
             Kind::MemberAdded { .. } => {
                 let id = requester(event)?;
-                let (start, _) = self
-                    .starts
-                    .get(id)?
-                    .iter()
-                    .rfind(|(at, _)| *at <= event.at)?;
+                let (start, _) = self.starts.get(id)?.iter().rfind(|(at, _)| *at <= event.at)?;
                 for vacancy in &mut self.vacancies {
                     if vacancy.since <= *start && self.members.contains_key(vacancy.member) {
                         (vacancy.successor).get_or_insert_with(|| Successor::Added(id.into()));

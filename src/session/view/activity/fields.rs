@@ -32,10 +32,7 @@ impl Exchange {
     fn replay_request(&self, playback: &Playback, start: u32) -> Option<Request> {
         let mut simulation = playback.state_at(start);
         simulation.capture_request(self.name.clone());
-        for frame in playback
-            .frames()
-            .get(usize_of(start)..usize_of(self.frames))?
-        {
+        for frame in playback.frames().get(usize_of(start)..usize_of(self.frames))? {
             frame.replay(&mut simulation).ok()?;
         }
         simulation.network().captured().cloned()
@@ -46,48 +43,32 @@ fn fields(request: &Request) -> Vec<Field> {
     match request {
         Request::JoinGroup(join) => join_fields(join),
         Request::SyncGroup(sync) => {
-            let protocol = sync
-                .protocol_name
-                .as_ref()
-                .map(|name| ("protocolName", name.to_string()));
-            let assignments = (
-                "assignments",
-                list(sync.assignments.iter().map(|(member, _)| member)),
-            );
-            identity(&sync.who)
-                .into_iter()
-                .chain(protocol)
-                .chain([assignments])
-                .collect()
+            let protocol =
+                sync.protocol_name.as_ref().map(|name| ("protocolName", name.to_string()));
+            let assignments =
+                ("assignments", list(sync.assignments.iter().map(|(member, _)| member)));
+            identity(&sync.who).into_iter().chain(protocol).chain([assignments]).collect()
         }
         Request::Heartbeat(heartbeat) => identity(&heartbeat.who),
         Request::ConsumerGroupHeartbeat(heartbeat) => heartbeat_fields(heartbeat),
-        Request::LeaveGroup(leave) => vec![(
-            "members",
-            list(leave.members.iter().map(|(member, _)| member)),
-        )],
+        Request::LeaveGroup(leave) => {
+            vec![("members", list(leave.members.iter().map(|(member, _)| member)))]
+        }
         Request::OffsetCommit(commit) => commit_fields(&commit.who, &commit.topics),
         Request::TxnOffsetCommit(commit) => commit_fields(&commit.who, &commit.topics),
         Request::OffsetFetch(fetch) => {
-            let topics = fetch
-                .groups
-                .iter()
-                .flat_map(|group| group.topics.iter().flatten());
+            let topics = fetch.groups.iter().flat_map(|group| group.topics.iter().flatten());
             let topics =
                 topics.map(|topic| format!("{} {}", topic.name, list(topic.partitions.iter())));
-            vec![
-                ("topics", list(topics)),
-                ("requireStable", fetch.require_stable.to_string()),
-            ]
+            vec![("topics", list(topics)), ("requireStable", fetch.require_stable.to_string())]
         }
         Request::FindCoordinator(find) => vec![
             ("keyType", find.key_type.to_string()),
             ("coordinatorKeys", list(find.coordinator_keys.iter())),
         ],
-        Request::InitProducerId(init) => vec![(
-            "transactionTimeoutMs",
-            init.transaction_timeout_ms.to_string(),
-        )],
+        Request::InitProducerId(init) => {
+            vec![("transactionTimeoutMs", init.transaction_timeout_ms.to_string())]
+        }
         Request::AddPartitionsToTxn(producer, _)
         | Request::AddOffsetsToTxn(producer, _)
         | Request::EndTxn(producer, _) => vec![
@@ -104,10 +85,7 @@ fn join_fields(join: &JoinGroup) -> Vec<Field> {
     fields.extend([
         ("sessionTimeoutMs", join.session_timeout_ms.to_string()),
         ("rebalanceTimeoutMs", join.rebalance_timeout_ms.to_string()),
-        (
-            "protocols",
-            list(join.protocols.iter().map(|protocol| &protocol.name)),
-        ),
+        ("protocols", list(join.protocols.iter().map(|protocol| &protocol.name))),
     ]);
     fields
 }
@@ -117,48 +95,30 @@ fn heartbeat_fields(heartbeat: &ConsumerGroupHeartbeat) -> Vec<Field> {
     let text = |value: Option<&str>| value.map(str::to_owned);
     let owned = heartbeat.topic_partitions.as_ref().map(|topics| {
         list(
-            topics
-                .iter()
-                .map(|(topic, partitions)| format!("{topic} {}", list(partitions.iter()))),
+            topics.iter().map(|(topic, partitions)| format!("{topic} {}", list(partitions.iter()))),
         )
     });
     let optional = [
         ("memberEpoch", Some(heartbeat.member_epoch.to_string())),
         ("instanceId", text(heartbeat.instance_id.as_deref())),
-        (
-            "rebalanceTimeoutMs",
-            heartbeat.rebalance_timeout_ms.map(|ms| ms.to_string()),
-        ),
+        ("rebalanceTimeoutMs", heartbeat.rebalance_timeout_ms.map(|ms| ms.to_string())),
         (
             "subscribedTopicNames",
-            heartbeat
-                .subscribed_topic_names
-                .as_ref()
-                .map(|names| list(names.iter())),
+            heartbeat.subscribed_topic_names.as_ref().map(|names| list(names.iter())),
         ),
-        (
-            "subscribedTopicRegex",
-            text(heartbeat.subscribed_topic_regex.as_deref()),
-        ),
+        ("subscribedTopicRegex", text(heartbeat.subscribed_topic_regex.as_deref())),
         ("serverAssignor", text(heartbeat.server_assignor.as_deref())),
         ("topicPartitions", owned),
     ];
     let mut fields = member(&heartbeat.member_id, None);
-    fields.extend(
-        optional
-            .into_iter()
-            .filter_map(|(name, value)| Some((name, value?))),
-    );
+    fields.extend(optional.into_iter().filter_map(|(name, value)| Some((name, value?))));
     fields
 }
 
 fn commit_fields(who: &Identity, topics: &[Topic<CommittedOffset>]) -> Vec<Field> {
     let offsets = topics.iter().flat_map(|topic| {
         topic.partitions.iter().map(move |offset| {
-            format!(
-                "{}/{} = {}",
-                topic.name, offset.partition_index, offset.committed_offset
-            )
+            format!("{}/{} = {}", topic.name, offset.partition_index, offset.committed_offset)
         })
     });
     let mut fields = identity(who);

@@ -86,13 +86,9 @@ pub fn lanes(playback: &Playback, groups: &[Arc<str>]) -> BTreeMap<LaneOwner, La
         let Some(group) = event.group.as_ref().filter(|group| groups.contains(group)) else {
             continue;
         };
-        builder
-            .lane(LaneOwner::Group(group.clone()))
-            .add_to_group(event);
+        builder.lane(LaneOwner::Group(group.clone())).add_to_group(event);
         if let Some(client) = &event.client {
-            builder
-                .lane(LaneOwner::Consumer(client.clone()))
-                .add_to_consumer(event);
+            builder.lane(LaneOwner::Consumer(client.clone())).add_to_consumer(event);
         }
     }
     builder.0
@@ -114,8 +110,7 @@ impl Builder {
                 Some((true, true)) => Health::Draining,
                 _ => Health::Alive,
             };
-            self.lane(LaneOwner::Broker(broker))
-                .begin(0, Phase::Broker(health));
+            self.lane(LaneOwner::Broker(broker)).begin(0, Phase::Broker(health));
         }
     }
 
@@ -131,8 +126,7 @@ impl Builder {
                 self.lane(LaneOwner::Volume).mark(event)
             }
             (what, Some(broker)) => {
-                self.lane(LaneOwner::Broker(broker.clone()))
-                    .add_to_broker(event);
+                self.lane(LaneOwner::Broker(broker.clone())).add_to_broker(event);
                 if *what == EventKind::BrokerStopped {
                     for lane in self.0.values_mut().filter(|lane| lane.is_on(broker)) {
                         lane.begin(event.at, Phase::Unloaded);
@@ -201,14 +195,10 @@ impl Lane {
             | EventKind::ClientLeft
             | EventKind::PartitionsGivenUp { .. }
             | EventKind::ClientRefused {
-                error: "UNKNOWN_MEMBER_ID" | "ILLEGAL_GENERATION",
-                ..
+                error: "UNKNOWN_MEMBER_ID" | "ILLEGAL_GENERATION", ..
             } => State::Rebalancing,
             EventKind::ClientAssigned { .. }
-            | EventKind::ClientStateChanged {
-                to: MemberState::Stable,
-                ..
-            } => State::Stable,
+            | EventKind::ClientStateChanged { to: MemberState::Stable, .. } => State::Stable,
             EventKind::ClientStateChanged { from, .. } if from != MemberState::Unsubscribed => {
                 State::Rebalancing
             }
@@ -227,12 +217,7 @@ impl Lane {
             Some(Phase::Consumer(State::Dead)) => true,
             _ => false,
         };
-        if !holds
-            || matches!(
-                event.what,
-                EventKind::ClientResumed | EventKind::ClientStarted
-            )
-        {
+        if !holds || matches!(event.what, EventKind::ClientResumed | EventKind::ClientStarted) {
             self.begin(event.at, Phase::Consumer(state));
         }
     }
@@ -263,21 +248,15 @@ impl Lane {
             series.count += 1;
             return;
         }
-        let mut simultaneous = self
-            .marks
-            .iter_mut()
-            .rev()
-            .take_while(|mark| mark.event.at == event.at);
+        let mut simultaneous =
+            self.marks.iter_mut().rev().take_while(|mark| mark.event.at == event.at);
         match simultaneous.find(|mark| discriminant(&mark.event.what) == discriminant(&event.what))
         {
             Some(mark) => {
                 mark.count += 1;
                 mark.event = event.clone();
             }
-            None => self.marks.push(Mark {
-                event: event.clone(),
-                count: 1,
-            }),
+            None => self.marks.push(Mark { event: event.clone(), count: 1 }),
         }
     }
 }

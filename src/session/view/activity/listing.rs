@@ -31,11 +31,7 @@ impl Listing {
                 };
                 listing.brokers.push((broker.clone(), error));
                 for group in groups {
-                    listing
-                        .groups
-                        .entry(group.group_id)
-                        .or_default()
-                        .push(broker.clone());
+                    listing.groups.entry(group.group_id).or_default().push(broker.clone());
                 }
             }
         }
@@ -44,10 +40,7 @@ impl Listing {
 }
 
 fn list_groups(broker: &Arc<str>) -> Command {
-    let body = ListGroups {
-        states_filter: Vec::new(),
-        types_filter: Vec::new(),
-    };
+    let body = ListGroups { states_filter: Vec::new(), types_filter: Vec::new() };
     Command::Request(Box::new(ScriptedRequest {
         negotiated_version: None,
         message: RequestEnvelope {

@@ -63,17 +63,10 @@ impl Traffic {
         let shows = |exchange: &Exchange| {
             concerns(&exchange.groups) && (exchange.is_real || !exchange.is_folded())
         };
-        let mut routine = self
-            .routine
-            .iter()
-            .filter(|(.., groups)| concerns(groups.as_slice()))
-            .peekable();
+        let mut routine =
+            self.routine.iter().filter(|(.., groups)| concerns(groups.as_slice())).peekable();
         let mut rows = Vec::new();
-        for entry in self
-            .entries
-            .iter()
-            .take_while(|entry| entry.frames <= frames)
-        {
+        for entry in self.entries.iter().take_while(|entry| entry.frames <= frames) {
             let is_shown = match entry.row {
                 SequenceRow::Note(event) => {
                     !rows.is_empty()
@@ -82,10 +75,9 @@ impl Traffic {
                             .get(event)
                             .is_some_and(|event| concerns(event.group.as_slice()))
                 }
-                row => row
-                    .exchange()
-                    .and_then(|index| self.exchanges.get(index))
-                    .is_some_and(shows),
+                row => {
+                    row.exchange().and_then(|index| self.exchanges.get(index)).is_some_and(shows)
+                }
             };
             if is_shown {
                 while let Some((at, api, _)) = routine.next_if(|(at, ..)| *at < entry.at) {
@@ -97,17 +89,10 @@ impl Traffic {
         for (at, api, _) in routine.take_while(|(at, ..)| *at <= now) {
             append(&mut rows, *at, periodic(Some(*api)));
         }
-        for (index, exchange) in self
-            .exchanges
-            .iter()
-            .enumerate()
-            .take_while(|(_, exchange)| exchange.frames <= frames)
+        for (index, exchange) in
+            self.exchanges.iter().enumerate().take_while(|(_, exchange)| exchange.frames <= frames)
         {
-            if shows(exchange)
-                && exchange
-                    .reply
-                    .as_ref()
-                    .is_none_or(|reply| reply.frames > frames)
+            if shows(exchange) && exchange.reply.as_ref().is_none_or(|reply| reply.frames > frames)
             {
                 rows.push((now, SequenceRow::Pending(index)));
             }
@@ -120,10 +105,7 @@ impl Traffic {
         let mut results = BTreeMap::new();
         let mut folded = Vec::new();
         for (at, mut row) in rows {
-            match (
-                row,
-                row.exchange().and_then(|index| self.exchanges.get(index)),
-            ) {
+            match (row, row.exchange().and_then(|index| self.exchanges.get(index))) {
                 (SequenceRow::RoundTrip(_), Some(exchange)) if exchange.is_folded() => {
                     row = periodic(exchange.api)
                 }
@@ -136,11 +118,7 @@ impl Traffic {
                     if results.insert((&exchange.client, &exchange.broker, exchange.api), result)
                         == Some(result)
                     {
-                        row = SequenceRow::Routine {
-                            heartbeats: 0,
-                            commits: 0,
-                            retries: 1,
-                        };
+                        row = SequenceRow::Routine { heartbeats: 0, commits: 0, retries: 1 };
                     }
                 }
                 (SequenceRow::Note(_), _) => results.clear(),
@@ -160,14 +138,7 @@ fn append(rows: &mut Vec<(Millis, SequenceRow)>, at: Millis, row: SequenceRow) {
             last.1 = SequenceRow::RoundTrip(index)
         }
         (
-            Some((
-                _,
-                SequenceRow::Routine {
-                    heartbeats,
-                    commits,
-                    retries,
-                },
-            )),
+            Some((_, SequenceRow::Routine { heartbeats, commits, retries })),
             SequenceRow::Routine {
                 heartbeats: more_heartbeats,
                 commits: more_commits,

@@ -74,11 +74,7 @@ impl ResponseSummary {
             Response::OffsetFetch(groups) => {
                 let topics = groups.iter().flat_map(|group| &group.topics);
                 let offsets = topics.flat_map(|topic| &topic.partitions);
-                Self::Offsets(
-                    offsets
-                        .filter(|offset| offset.committed_offset >= 0)
-                        .count(),
-                )
+                Self::Offsets(offsets.filter(|offset| offset.committed_offset >= 0).count())
             }
             Response::ListGroups(_, groups) => Self::Groups(groups.len()),
             Response::InitProducerId(_, id, epoch) => Self::Producer(*id, *epoch),

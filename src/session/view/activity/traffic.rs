@@ -72,10 +72,7 @@ pub struct Reply {
 impl Exchange {
     /// Whether it is a consumer's periodic request that is only counted.
     pub(super) fn is_folded(&self) -> bool {
-        let mut success = self
-            .reply
-            .iter()
-            .filter(|reply| !reply.summary.is_failure());
+        let mut success = self.reply.iter().filter(|reply| !reply.summary.is_failure());
         success.any(|reply| {
             if self.is_real {
                 self.api.is_some_and(is_routine) || reply.event.is_none()
@@ -91,15 +88,8 @@ impl Exchange {
         let id = self.id?;
         let before = self.reply.as_ref()?.frames.checked_sub(1)?;
         let mut simulation = playback.state_at(before);
-        playback
-            .frames()
-            .get(usize_of(before))?
-            .replay(&mut simulation)
-            .ok()?;
-        simulation
-            .drain_responses()
-            .into_iter()
-            .find(|envelope| envelope.request == id)
+        playback.frames().get(usize_of(before))?.replay(&mut simulation).ok()?;
+        simulation.drain_responses().into_iter().find(|envelope| envelope.request == id)
     }
 }
 
@@ -164,18 +154,11 @@ impl<'s> Builder<'s> {
             if sent.is_scripted {
                 builder.scripted.push_back(sent);
             } else if sent.is_disconnected {
-                builder
-                    .disconnects
-                    .entry(sent.broker.clone())
-                    .or_default()
-                    .push_back(sent.api);
+                builder.disconnects.entry(sent.broker.clone()).or_default().push_back(sent.api);
             } else if succeeded(sent)
                 && (is_routine(sent.api) || sent.api == ApiKey::ConsumerGroupHeartbeat)
             {
-                builder
-                    .traffic
-                    .routine
-                    .push((sent.arrives_at, sent.api, sent.group.clone()));
+                builder.traffic.routine.push((sent.arrives_at, sent.api, sent.group.clone()));
             }
         }
         builder.traffic.routine.sort_by_key(|(at, ..)| *at);
@@ -194,45 +177,28 @@ impl<'s> Builder<'s> {
     }
 
     fn push(&mut self, row: SequenceRow) {
-        self.traffic.entries.push(Entry {
-            frames: self.frames,
-            at: self.at,
-            row,
-        });
+        self.traffic.entries.push(Entry { frames: self.frames, at: self.at, row });
     }
 
     fn open(&mut self, exchange: Exchange) -> usize {
         let index = self.traffic.exchanges.len();
         self.by_name.insert(exchange.name.clone(), index);
-        self.traffic.exchanges.push(Exchange {
-            frames: self.frames,
-            ..exchange
-        });
+        self.traffic.exchanges.push(Exchange { frames: self.frames, ..exchange });
         self.push(SequenceRow::Request(index));
         index
     }
 
     fn add_step(&mut self, playback: &Playback, step: u32) {
-        let action = playback
-            .scenario()
-            .steps
-            .get(usize_of(step))
-            .map(|step| &step.action);
+        let action = playback.scenario().steps.get(usize_of(step)).map(|step| &step.action);
         let Some(Action::Request(request)) = action else {
             return;
         };
-        if playback
-            .rejected_steps()
-            .iter()
-            .any(|(rejected, _)| *rejected == step)
-        {
+        if playback.rejected_steps().iter().any(|(rejected, _)| *rejected == step) {
             return;
         }
         let is_lost = request.lose == Some(Lost::Request);
         // The steps of a touch run as one command and send nothing.
-        let sent = self
-            .scripted
-            .pop_front_if(|sent| !is_lost && is_sent_by(sent, request));
+        let sent = self.scripted.pop_front_if(|sent| !is_lost && is_sent_by(sent, request));
         if sent.is_none() && !is_lost {
             return;
         }
@@ -246,10 +212,7 @@ impl<'s> Builder<'s> {
             groups: request.groups().into_iter().map(Arc::from).collect(),
             step: Some(step),
             is_real: playback.scenario().head.is_recording
-                && request
-                    .name
-                    .as_ref()
-                    .is_none_or(|name| recorded_number(name).is_some()),
+                && request.name.as_ref().is_none_or(|name| recorded_number(name).is_some()),
             is_lost,
             id,
             ..Exchange::default()
@@ -262,37 +225,24 @@ impl<'s> Builder<'s> {
     /// Adds the responses that have no event.
     fn complete_heartbeats(&mut self) {
         let now = self.at;
-        let arrived: Vec<_> = self
-            .heartbeats
-            .extract_if(.., |(at, _)| *at <= now)
-            .collect();
+        let arrived: Vec<_> = self.heartbeats.extract_if(.., |(at, _)| *at <= now).collect();
         for (_, index) in arrived {
             let exchange = self.traffic.exchanges.get(index);
             if let Some(exchange) = exchange.filter(|exchange| exchange.reply.is_none()) {
                 let summary = self.recorded_summary(&exchange.name);
-                self.reply(
-                    index,
-                    summary.unwrap_or(ResponseSummary::Code(ErrorCode::None)),
-                    None,
-                );
+                self.reply(index, summary.unwrap_or(ResponseSummary::Code(ErrorCode::None)), None);
             }
         }
     }
 
     /// Only the responses to named steps are recorded.
     fn recorded_summary(&self, name: &str) -> Option<ResponseSummary> {
-        self.end
-            .network()
-            .exchange(name)?
-            .response()
-            .map(ResponseSummary::of)
+        self.end.network().exchange(name)?.response().map(ResponseSummary::of)
     }
 
     /// Derives the response to a simulated consumer's ConsumerGroupHeartbeat from its events.
     fn heartbeat_summary(&mut self, name: &str) -> Option<ResponseSummary> {
-        let exchange = self
-            .named(name)
-            .filter(|exchange| exchange.step.is_none())?;
+        let exchange = self.named(name).filter(|exchange| exchange.step.is_none())?;
         let group = exchange.groups.first().cloned();
         *self.shown_heartbeats.entry((self.at, group)).or_default() += 1;
         self.reconciled.remove(name)
@@ -306,21 +256,13 @@ impl<'s> Builder<'s> {
         }
         match &event.what {
             EventKind::Parked { request, api } => self.set_api(request, Some(*api)),
-            EventKind::Answered {
-                request,
-                api,
-                error,
-                ..
-            } => {
+            EventKind::Answered { request, api, error, .. } => {
                 self.arrive(request, event);
                 self.add_response(number, request, *api, *error);
             }
-            EventKind::MemberReconciled {
-                epoch,
-                partitions,
-                revoking,
-                ..
-            } if let Cause::Request { request } = &event.because => {
+            EventKind::MemberReconciled { epoch, partitions, revoking, .. }
+                if let Cause::Request { request } = &event.because =>
+            {
                 let summary = match revoking.len() {
                     0 => ResponseSummary::MemberEpoch(*epoch, Some(partitions.len())),
                     count => ResponseSummary::Revoke(*epoch, count),
@@ -350,12 +292,8 @@ impl<'s> Builder<'s> {
     fn arrive(&mut self, name: &Arc<str>, event: &Event) {
         let frames = self.frames;
         // A restarted consumer uses its request names again.
-        let is_current = |known: &mut Exchange| {
-            known
-                .reply
-                .as_ref()
-                .is_none_or(|reply| reply.frames == frames)
-        };
+        let is_current =
+            |known: &mut Exchange| known.reply.as_ref().is_none_or(|reply| reply.frames == frames);
         if !self.named(name).is_some_and(is_current)
             && let (Some((client, _)), Some(broker)) = (name.rsplit_once('/'), &event.broker)
         {
@@ -363,12 +301,7 @@ impl<'s> Builder<'s> {
                 name: name.clone(),
                 client: client.into(),
                 broker: broker.clone(),
-                groups: self
-                    .client_groups
-                    .get(client)
-                    .cloned()
-                    .into_iter()
-                    .collect(),
+                groups: self.client_groups.get(client).cloned().into_iter().collect(),
                 ..Exchange::default()
             });
         }
@@ -389,11 +322,8 @@ impl<'s> Builder<'s> {
             return;
         };
         let summary = if api.is_none() {
-            let simulated = self
-                .traffic
-                .exchanges
-                .get(index)
-                .filter(|exchange| exchange.step.is_none());
+            let simulated =
+                self.traffic.exchanges.get(index).filter(|exchange| exchange.step.is_none());
             let api = simulated
                 .and_then(|exchange| self.disconnects.get_mut(&exchange.broker)?.pop_front());
             self.set_api(name, api);
@@ -406,20 +336,14 @@ impl<'s> Builder<'s> {
                 }
                 _ => None,
             };
-            derived
-                .or_else(|| self.recorded_summary(name))
-                .unwrap_or(ResponseSummary::Code(error))
+            derived.or_else(|| self.recorded_summary(name)).unwrap_or(ResponseSummary::Code(error))
         };
         self.reply(index, summary, Some(number));
     }
 
     fn reply(&mut self, index: usize, summary: ResponseSummary, event: Option<usize>) {
         if let Some(exchange) = self.traffic.exchanges.get_mut(index) {
-            exchange.reply = Some(Reply {
-                frames: self.frames,
-                summary,
-                event,
-            });
+            exchange.reply = Some(Reply { frames: self.frames, summary, event });
             self.push(SequenceRow::Response(index));
         }
     }
@@ -428,9 +352,7 @@ impl<'s> Builder<'s> {
     fn add_client_event(&mut self, event: &Event) {
         let summary = match &event.what {
             EventKind::ClientStarted => {
-                return self
-                    .client_groups
-                    .extend(event.client.clone().zip(event.group.clone()));
+                return self.client_groups.extend(event.client.clone().zip(event.group.clone()));
             }
             EventKind::CoordinatorFound { by } => ResponseSummary::Coordinator(by.clone()),
             EventKind::ClientJoined { generation, leads } => {

@@ -25,9 +25,8 @@ impl Composer {
                 .next()
                 .map(|(_, client)| client.settings().group.clone())
         };
-        let group = latest
-            .or_else(consumed)
-            .or_else(|| self.simulation.cluster().all_groups().pop_first());
+        let group =
+            latest.or_else(consumed).or_else(|| self.simulation.cluster().all_groups().pop_first());
         group.as_deref().unwrap_or("group").to_owned()
     }
 
@@ -38,15 +37,12 @@ impl Composer {
         let coordinator = match (api, self.simulation.system().kaas()) {
             ("FindCoordinator", _) => None,
             ("InitProducerId" | "AddPartitionsToTxn" | "AddOffsetsToTxn" | "EndTxn", Ok(kaas)) => {
-                kaas.transaction_owner(self.transactional_id(), bootstrap.as_deref())
-                    .broker
+                kaas.transaction_owner(self.transactional_id(), bootstrap.as_deref()).broker
             }
             (_, Ok(kaas)) => kaas.owner(group, bootstrap.as_deref()).broker,
             _ => cluster.coordinator_of(group),
         };
-        let broker = coordinator
-            .or(bootstrap)
-            .or_else(|| cluster.all_brokers().into_iter().next());
+        let broker = coordinator.or(bootstrap).or_else(|| cluster.all_brokers().into_iter().next());
         broker.unwrap_or_default().to_string()
     }
 
@@ -75,16 +71,12 @@ impl Composer {
             None => json!({"groupId": form.group}),
         };
         let mut body = Vec::new();
-        for part in [
-            identity,
-            self.api_fields(form),
-            json!({"transactionalId": self.transactional_id()}),
-        ] {
+        for part in
+            [identity, self.api_fields(form), json!({"transactionalId": self.transactional_id()})]
+        {
             let part = escaped(&part.into());
             body.extend(
-                members(&part)
-                    .iter()
-                    .map(|field| (field.key.clone(), field.value.clone())),
+                members(&part).iter().map(|field| (field.key.clone(), field.value.clone())),
             );
         }
         if let Some(name) = self.producer().and_then(|request| request.name.as_ref())
@@ -131,30 +123,19 @@ impl Composer {
 
     /// A topic with committed offsets, else the first topic, and the next offset to commit.
     fn default_topic(&self, form: &Form) -> (Arc<str>, i64) {
-        let group = self
-            .simulation
-            .cluster()
-            .resident_group_on(&form.group, &form.broker);
+        let group = self.simulation.cluster().resident_group_on(&form.group, &form.broker);
         let offsets = group.map(|group| group.offsets()).unwrap_or_default();
         let committed = offsets.iter().min_by_key(|offset| offset.partition);
         let first = self.simulation.cluster().partition_counts().keys().next();
         let topic = committed.map(|offset| &offset.topic).or(first).cloned();
-        let offset = committed
-            .and_then(|offset| offset.offset)
-            .unwrap_or_default();
-        (
-            topic.unwrap_or_else(|| "t".into()),
-            offset.saturating_add(1),
-        )
+        let offset = committed.and_then(|offset| offset.offset).unwrap_or_default();
+        (topic.unwrap_or_else(|| "t".into()), offset.saturating_add(1))
     }
 
     /// The latest successful InitProducerId.
     fn producer(&self) -> Option<&Arc<Request>> {
         self.sent.iter().rfind(|request| {
-            matches!(
-                self.response_to(request),
-                Some(Response::InitProducerId(ErrorCode::None, ..))
-            )
+            matches!(self.response_to(request), Some(Response::InitProducerId(ErrorCode::None, ..)))
         })
     }
 

@@ -135,11 +135,7 @@ impl Composer {
                 Err(error) => errors = FieldError::all(error),
             }
         }
-        form.request = if errors.is_empty() {
-            self.parse(&form.step)
-        } else {
-            Err(errors)
-        };
+        form.request = if errors.is_empty() { self.parse(&form.step) } else { Err(errors) };
         Some(form)
     }
 
@@ -155,10 +151,7 @@ impl Composer {
 
     fn header(&self, api: &'static Api, draft: &Draft) -> Form {
         let group = draft.group.clone().unwrap_or_else(|| self.default_group());
-        let broker = draft
-            .broker
-            .clone()
-            .unwrap_or_else(|| self.default_broker(&api.name, &group));
+        let broker = draft.broker.clone().unwrap_or_else(|| self.default_broker(&api.name, &group));
         let has_member = api.request.iter().any(|field| field.name == "memberId");
         let members = has_member.then(|| self.members(&group, &broker));
         let member = members.iter().flatten().find(|member| match &draft.member {
@@ -169,10 +162,7 @@ impl Composer {
             None => member.is_pending || api.name != "JoinGroup",
         });
         let join = member.and_then(|member| member.join.as_ref());
-        let client = draft
-            .client
-            .clone()
-            .or_else(|| join.map(|join| join.client_id.clone()));
+        let client = draft.client.clone().or_else(|| join.map(|join| join.client_id.clone()));
         let joins = api.name == "JoinGroup" || api.name == GROUP_HEARTBEAT && member.is_none();
         let assigns =
             api.name == "SyncGroup" && join.is_some() && draft.text(api, "assignments").is_none();
@@ -197,16 +187,10 @@ impl Composer {
     /// Sets the form's fields and step. Returns the syntax errors of JSON fields.
     fn fill_body(&self, form: &mut Form, draft: &Draft) -> Vec<FieldError> {
         let mut body = self.default_body(form);
-        let defaults = self
-            .parse(&self.step(form, draft, body.clone()))
-            .map_or(NULL, |request| request.body);
+        let defaults =
+            self.parse(&self.step(form, draft, body.clone())).map_or(NULL, |request| request.body);
         let mut errors = Vec::new();
-        for definition in form
-            .api
-            .request
-            .iter()
-            .filter(|field| field.is_in(form.version))
-        {
+        for definition in form.api.request.iter().filter(|field| field.is_in(form.version)) {
             let mut field = FormField::new(definition, form.version, &defaults);
             if field.name == "groupId" {
                 field.text.clone_from(&form.group);
@@ -246,20 +230,15 @@ impl Composer {
     /// Converts a field's text. `None` omits the field.
     fn value(&self, field: &FormField) -> Result<Option<Json>, FieldError> {
         let (text, trimmed) = (field.text.as_str(), field.text.trim());
-        let is_sent = |name: &str| {
-            self.sent
-                .iter()
-                .any(|request| request.name.as_deref() == Some(name))
-        };
+        let is_sent =
+            |name: &str| self.sent.iter().any(|request| request.name.as_deref() == Some(name));
         Ok(Some(match field.kind {
             _ if text.is_empty() && field.is_nullable => NULL,
             _ if reference(text).is_some_and(|(name, _)| is_sent(name)) => string(text),
             Type::Text | Type::Bytes if !field.is_json => escaped(&string(text)),
             _ if trimmed.is_empty() => return Ok(None),
             _ if field.is_json => json::parse(text).map_err(|error| FieldError {
-                path: error
-                    .path
-                    .replacen('$', &format!("$.body.{}", field.name), 1),
+                path: error.path.replacen('$', &format!("$.body.{}", field.name), 1),
                 position: Some((error.line, error.column)),
                 message: error.message,
             })?,

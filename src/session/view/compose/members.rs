@@ -48,21 +48,14 @@ impl Composer {
         let present = resident.iter().flat_map(|group| group.members());
         let present: Vec<_> = present.map(|member| member.id.clone()).collect();
         let mut members: Vec<Member> = Vec::new();
-        for join in self
-            .sent
-            .iter()
-            .rev()
-            .filter(|request| request.groups().contains(&group))
-        {
+        for join in self.sent.iter().rev().filter(|request| request.groups().contains(&group)) {
             if let Some(member) = self.member_of(join, &present)
                 && members.iter().all(|known| known.id != member.id)
             {
                 members.push(member);
             }
         }
-        let others = present
-            .iter()
-            .filter(|id| members.iter().all(|known| known.id != **id));
+        let others = present.iter().filter(|id| members.iter().all(|known| known.id != **id));
         let others: Vec<Member> = others
             .map(|id| Member {
                 id: id.clone(),
@@ -81,9 +74,7 @@ impl Composer {
             .into_iter()
             .flat_map(|group| group.members)
         {
-            if let Some(member) = members
-                .iter_mut()
-                .find(|member| member.id == described.member_id)
+            if let Some(member) = members.iter_mut().find(|member| member.id == described.member_id)
             {
                 member.generation = described.member_epoch;
                 member.assigned = (described.member_type == GroupType::Consumer)

@@ -59,17 +59,11 @@ impl Composer {
     pub fn new(playback: &Playback, frames: u32, now: Millis) -> Result<Self, Message> {
         let scenario = playback.scenario();
         let mut simulation = playback.state_at(frames);
-        simulation
-            .advance_to(now.max(simulation.now()))
-            .map_err(|error| error.message())?;
+        simulation.advance_to(now.max(simulation.now())).map_err(|error| error.message())?;
         let mut parser = StepParser::new(&scenario.head);
         parser.add_brokers(simulation.cluster().all_brokers());
         parser.set_topics(
-            simulation
-                .cluster()
-                .partition_counts()
-                .iter()
-                .map(|(topic, count)| (topic, *count)),
+            simulation.cluster().partition_counts().iter().map(|(topic, count)| (topic, *count)),
         );
         let mut composer = Self {
             flavor: scenario.head.flavor,
@@ -79,9 +73,7 @@ impl Composer {
             last_number: 0,
         };
         for (index, frame) in (0..).zip(playback.frames()) {
-            let step = frame
-                .step
-                .and_then(|step| scenario.steps.get(usize_of(step)));
+            let step = frame.step.and_then(|step| scenario.steps.get(usize_of(step)));
             if let Some(Action::Request(request)) = step.map(|step| &step.action) {
                 composer.reserve_name(request);
                 if index < frames {
@@ -114,15 +106,10 @@ impl Composer {
             return Ok(Prediction::Lost);
         };
         let waited_until = run_until_response(&mut trial, id)?;
-        let response = trial
-            .drain_responses()
-            .into_iter()
-            .find(|envelope| envelope.request == id);
-        Ok(
-            response.map_or(Prediction::Pending(waited_until), |response| {
-                Prediction::Response(Box::new(response), trial.system().clone())
-            }),
-        )
+        let response = trial.drain_responses().into_iter().find(|envelope| envelope.request == id);
+        Ok(response.map_or(Prediction::Pending(waited_until), |response| {
+            Prediction::Response(Box::new(response), trial.system().clone())
+        }))
     }
 
     /// When the latest pending hand-written request gets its response, if it does.
@@ -140,10 +127,7 @@ impl Composer {
     }
 
     fn reserve_name(&mut self, request: &Request) {
-        let number = request
-            .name
-            .as_ref()
-            .and_then(|name| name.strip_prefix('r')?.parse().ok());
+        let number = request.name.as_ref().and_then(|name| name.strip_prefix('r')?.parse().ok());
         self.last_number = self.last_number.max(number.unwrap_or_default());
     }
 
@@ -153,23 +137,13 @@ impl Composer {
     }
 
     fn response_to(&self, request: &Request) -> Option<&Response> {
-        self.simulation
-            .network()
-            .exchange(request.name.as_ref()?)?
-            .response()
+        self.simulation.network().exchange(request.name.as_ref()?)?.response()
     }
 
     fn parse(&self, step: &Json) -> Result<Request, Vec<FieldError>> {
-        let error = |path: String, message| {
-            Err(vec![FieldError {
-                path,
-                position: None,
-                message,
-            }])
-        };
-        if let Some(field) = ["at", "response", "pending"]
-            .into_iter()
-            .find(|field| step.get(field).is_some())
+        let error = |path: String, message| Err(vec![FieldError { path, position: None, message }]);
+        if let Some(field) =
+            ["at", "response", "pending"].into_iter().find(|field| step.get(field).is_some())
         {
             return error(
                 format!("$.{field}"),
@@ -189,13 +163,7 @@ impl Composer {
 /// Sends a request and returns its id, or `None` if the network drops it.
 fn send(simulation: &mut Simulation, request: &Request) -> Result<Option<u64>, Message> {
     let last = |simulation: &Simulation| {
-        Some(
-            simulation
-                .network()
-                .requests()
-                .rfind(|sent| sent.is_scripted)?
-                .id,
-        )
+        Some(simulation.network().requests().rfind(|sent| sent.is_scripted)?.id)
     };
     let before = last(simulation);
     Action::Request(Box::new(request.clone()))
@@ -205,10 +173,7 @@ fn send(simulation: &mut Simulation, request: &Request) -> Result<Option<u64>, M
 }
 
 fn has_response(simulation: &Simulation, id: u64) -> bool {
-    simulation
-        .network()
-        .request(id)
-        .is_some_and(|sent| sent.error.is_some())
+    simulation.network().request(id).is_some_and(|sent| sent.error.is_some())
 }
 
 /// Runs until a request has its response or a limit is reached. Returns the time covered.

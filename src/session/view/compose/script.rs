@@ -55,10 +55,7 @@ struct Writer<'g> {
 
 impl Writer<'_> {
     fn members(&self) -> Vec<Member> {
-        self.composer.members(
-            self.group,
-            &self.composer.default_broker("JoinGroup", self.group),
-        )
+        self.composer.members(self.group, &self.composer.default_broker("JoinGroup", self.group))
     }
 
     fn join(&mut self) -> Result<(), Message> {
@@ -78,9 +75,7 @@ impl Writer<'_> {
         let mut joined = self.members();
         joined.retain(is_scripted);
         joined.sort_by_key(|member| !member.is_leader);
-        joined
-            .iter()
-            .try_for_each(|member| self.send("SyncGroup", Some(&member.id)))
+        joined.iter().try_for_each(|member| self.send("SyncGroup", Some(&member.id)))
     }
 
     fn leave(&mut self) -> Result<(), Message> {
@@ -91,10 +86,7 @@ impl Writer<'_> {
             return self.send("LeaveGroup", None);
         }
         let mut draft = self.draft(GROUP_HEARTBEAT, Some(&member.id));
-        draft.fields.insert(
-            (draft.api.clone(), "memberEpoch".to_owned()),
-            LEAVE_EPOCH.to_string(),
-        );
+        draft.fields.insert((draft.api.clone(), "memberEpoch".to_owned()), LEAVE_EPOCH.to_string());
         self.send_draft(&draft)
     }
 
@@ -115,15 +107,11 @@ impl Writer<'_> {
         let unsupported = || Message::new(keys::REQUEST_COMMAND_LATER).with("command", &*draft.api);
         let form = self.composer.form(draft).ok_or_else(unsupported)?;
         let request = form.request.map_err(|errors| {
-            errors
-                .into_iter()
-                .next()
-                .map_or_else(unsupported, |error| error.message)
+            errors.into_iter().next().map_or_else(unsupported, |error| error.message)
         })?;
         let at = self.composer.simulation.now() - self.start;
         self.steps.push(with_at(at, &form.step));
-        self.ids
-            .extend(send(&mut self.composer.simulation, &request)?);
+        self.ids.extend(send(&mut self.composer.simulation, &request)?);
         self.composer.reserve_name(&request);
         self.composer.remember(&request);
         self.settle()
@@ -132,8 +120,6 @@ impl Writer<'_> {
     /// Runs whatever is due at the current time, as a scenario does before each step.
     fn settle(&mut self) -> Result<(), Message> {
         let simulation = &mut self.composer.simulation;
-        simulation
-            .advance_to(simulation.now())
-            .map_err(|error| error.message())
+        simulation.advance_to(simulation.now()).map_err(|error| error.message())
     }
 }

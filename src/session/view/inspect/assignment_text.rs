@@ -21,10 +21,7 @@ pub struct PinLocation {
 #[must_use]
 pub fn pin_locations(text: &str) -> Vec<PinLocation> {
     let locate = |entry: &Json| {
-        let end = Pos {
-            line: entry.as_object()?.last()?.value.at.line,
-            column: u32::MAX,
-        };
+        let end = Pos { line: entry.as_object()?.last()?.value.at.line, column: u32::MAX };
         Some(PinLocation {
             group: entry.get("groupId")?.as_str()?.into(),
             span: entry.at..=end,
@@ -32,9 +29,7 @@ pub fn pin_locations(text: &str) -> Vec<PinLocation> {
         })
     };
     let file = json::parse_skipping(text).ok();
-    let entries = file
-        .as_ref()
-        .and_then(|file| file.get("consumerGroups")?.as_array());
+    let entries = file.as_ref().and_then(|file| file.get("consumerGroups")?.as_array());
     entries.into_iter().flatten().filter_map(locate).collect()
 }
 
@@ -59,11 +54,7 @@ pub fn insert_pin(text: &str, group: Arc<str>, broker: Arc<str>) -> Result<Strin
 /// The text is not a valid assignment.
 pub fn replace_pinned_broker(text: &str, from: &str, to: &Arc<str>) -> Result<String, JsonError> {
     let mut assignment = Assignment::parse(text)?;
-    for entry in assignment
-        .consumer_groups
-        .iter_mut()
-        .filter(|entry| *entry.broker == *from)
-    {
+    for entry in assignment.consumer_groups.iter_mut().filter(|entry| *entry.broker == *from) {
         entry.broker = to.clone();
     }
     Ok(assignment.to_pretty())

@@ -48,15 +48,10 @@ pub fn consumers(simulation: &Simulation, group: &str) -> Vec<ConsumerDetail> {
     let detail = |consumer: &Consumer| {
         let mut partitions: BTreeMap<_, Vec<_>> = BTreeMap::new();
         for owned in consumer.positions().partitions() {
-            partitions
-                .entry(owned.topic.clone())
-                .or_default()
-                .push(owned.partition);
+            partitions.entry(owned.topic.clone()).or_default().push(owned.partition);
         }
-        let traffic = TrafficFilter {
-            client: Some(consumer.id().to_string()),
-            ..TrafficFilter::default()
-        };
+        let traffic =
+            TrafficFilter { client: Some(consumer.id().to_string()), ..TrafficFilter::default() };
         let has_fault = has_fault(simulation, &traffic);
         let is_stuck = has_fault || consumer.state() == State::Paused;
         ConsumerDetail {
@@ -82,22 +77,17 @@ pub fn consumers(simulation: &Simulation, group: &str) -> Vec<ConsumerDetail> {
 /// Whether a network fault with exactly this filter is active, so that healing the filter ends it.
 #[must_use]
 pub fn has_fault(simulation: &Simulation, traffic: &TrafficFilter) -> bool {
-    simulation
-        .clients()
-        .active_faults()
-        .any(|fault| fault.between == *traffic)
+    simulation.clients().active_faults().any(|fault| fault.between == *traffic)
 }
 
 /// Formats ascending partition numbers as `0–2, 5`.
 #[must_use]
 pub fn ranges<N: Copy + Into<i64>>(numbers: &[N]) -> String {
     let numbers: Vec<i64> = numbers.iter().map(|number| (*number).into()).collect();
-    let runs = numbers
-        .chunk_by(|left, right| left + 1 == *right)
-        .filter_map(|run| match run {
-            [first, .., last] => Some(format!("{first}–{last}")),
-            single => single.first().map(i64::to_string),
-        });
+    let runs = numbers.chunk_by(|left, right| left + 1 == *right).filter_map(|run| match run {
+        [first, .., last] => Some(format!("{first}–{last}")),
+        single => single.first().map(i64::to_string),
+    });
     runs.collect::<Vec<_>>().join(", ")
 }
 

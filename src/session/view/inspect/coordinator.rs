@@ -68,13 +68,8 @@ pub fn coordinator_answers(cluster: &Cluster, group: &str) -> Vec<CoordinatorAns
     let mut answers: IndexMap<_, Vec<_>, fnv::FnvBuildHasher> = IndexMap::default();
     for broker in cluster.live() {
         let coordinator = cluster.owner(group, Some(&broker)).broker;
-        let version = cluster
-            .applied(&broker)
-            .map(|view| view.assignment().assignment_version);
-        answers
-            .entry((coordinator, version))
-            .or_default()
-            .push(broker);
+        let version = cluster.applied(&broker).map(|view| view.assignment().assignment_version);
+        answers.entry((coordinator, version)).or_default().push(broker);
     }
     answers
         .into_iter()

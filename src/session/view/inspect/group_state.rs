@@ -72,19 +72,16 @@ fn next_state(event: &Event, group: &str) -> Option<Option<GroupState>> {
 #[must_use]
 pub fn lost_generation(cluster: &Cluster, events: &[Event], group: &str) -> Option<i32> {
     let coordinator = cluster.coordinator(group);
-    let mut of_group = events
-        .iter()
-        .rev()
-        .filter(|event| event.group.as_deref() == Some(group));
+    let mut of_group = events.iter().rev().filter(|event| event.group.as_deref() == Some(group));
     of_group.find(|event| {
         event.what == EventKind::GroupCreated && event.broker.as_deref() == coordinator
     })?;
-    of_group
-        .take_while(|event| event.what != EventKind::GroupRemoved)
-        .find_map(|event| match event.what {
-            EventKind::StateChanged { generation, .. } if generation > 0 => Some(generation),
-            _ => None,
-        })
+    of_group.take_while(|event| event.what != EventKind::GroupRemoved).find_map(|event| match event
+        .what
+    {
+        EventKind::StateChanged { generation, .. } if generation > 0 => Some(generation),
+        _ => None,
+    })
 }
 
 /// A group in the memory of a running broker that is not its coordinator.
@@ -121,11 +118,7 @@ pub fn stale_copies(cluster: &Cluster, group: &str) -> Vec<StaleCopy> {
         })
         .collect();
     // `upcoming` visits every resident group, so it is only called when needed.
-    let upcoming = if copies.is_empty() {
-        Vec::new()
-    } else {
-        cluster.upcoming()
-    };
+    let upcoming = if copies.is_empty() { Vec::new() } else { cluster.upcoming() };
     for copy in &mut copies {
         let end = upcoming.iter().find(|next| next.broker == copy.broker);
         copy.removal = end.cloned();

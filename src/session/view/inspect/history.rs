@@ -44,9 +44,7 @@ fn kaas_terms(playback: &Playback, group: &Arc<str>) -> Vec<Term> {
     let mut previous: Option<Option<&View>> = None;
     let terms = playback.assignments().iter().map(|change| {
         let view = change.in_force.as_deref();
-        let moved = previous
-            .replace(view)
-            .and_then(|before| movement::moved(before, view, group));
+        let moved = previous.replace(view).and_then(|before| movement::moved(before, view, group));
         Term {
             at: change.at,
             position: change.frames,
@@ -111,20 +109,14 @@ fn find_position(
     exists: impl Fn(&dyn Cluster) -> bool,
 ) -> Option<u32> {
     let first = positioned_events(playback).find(|(_, event)| mentions(event));
-    let mut candidates = first
-        .map(|(position, _)| position)
-        .into_iter()
-        .chain([0, playback.len()]);
+    let mut candidates = first.map(|(position, _)| position).into_iter().chain([0, playback.len()]);
     candidates.find(|position| exists(playback.state_at(*position).cluster()))
 }
 
 /// Whether `broker` is cut off from the controller after `events`.
 #[must_use]
 pub fn is_isolated(events: &[Event], broker: &str) -> bool {
-    let mut of_broker = events
-        .iter()
-        .rev()
-        .filter(|event| event.broker.as_deref() == Some(broker));
+    let mut of_broker = events.iter().rev().filter(|event| event.broker.as_deref() == Some(broker));
     of_broker
         .find_map(|event| match event.what {
             EventKind::BrokerIsolated => Some(true),
@@ -136,10 +128,6 @@ pub fn is_isolated(events: &[Event], broker: &str) -> bool {
 
 /// Every event, with the position after its frame.
 pub(super) fn positioned_events(playback: &Playback) -> impl Iterator<Item = (u32, &Event)> {
-    (0..playback.len()).flat_map(|frame| {
-        playback
-            .events_of(frame)
-            .iter()
-            .map(move |event| (frame + 1, event))
-    })
+    (0..playback.len())
+        .flat_map(|frame| playback.events_of(frame).iter().map(move |event| (frame + 1, event)))
 }

@@ -13,16 +13,8 @@ pub fn protocol_support<'g>(members: &[Member<'g>]) -> Vec<(&'g str, usize)> {
     let protocols = members.iter().flat_map(|member| member.protocols);
     let names: IndexSet<_, fnv::FnvBuildHasher> =
         protocols.map(|protocol| &*protocol.name).collect();
-    let supporters = |name| {
-        members
-            .iter()
-            .filter_map(|member| member.protocol(name))
-            .count()
-    };
-    names
-        .into_iter()
-        .map(|name| (name, supporters(name)))
-        .collect()
+    let supporters = |name| members.iter().filter_map(|member| member.protocol(name)).count();
+    names.into_iter().map(|name| (name, supporters(name))).collect()
 }
 
 /// The client id by member id. `None` if the coordinator lacks the group.
@@ -30,9 +22,5 @@ pub fn protocol_support<'g>(members: &[Member<'g>]) -> Vec<(&'g str, usize)> {
 pub fn client_ids(system: &System, group: &str) -> Option<BTreeMap<Arc<str>, Arc<str>>> {
     let group = system.cluster().resident_group(group)?;
     let members = group.members().into_iter();
-    Some(
-        members
-            .map(|member| (member.id.clone(), member.client_id.clone()))
-            .collect(),
-    )
+    Some(members.map(|member| (member.id.clone(), member.client_id.clone())).collect())
 }

@@ -8,19 +8,13 @@ pub(crate) fn dropped_until(replay: &Playback, position: u32) -> usize {
     let sweeps = (0..position).filter(|frame| replay.events_of(*frame).iter().any(is_drop));
     let counts = sweeps.map(|frame| {
         let after = replay.state_at(frame + 1);
-        after
-            .system()
-            .kaas()
-            .map_or(0, |cluster| dropped(cluster, replay.events_of(frame)))
+        after.system().kaas().map_or(0, |cluster| dropped(cluster, replay.events_of(frame)))
     });
     counts.sum()
 }
 
 const fn is_drop(event: &Event) -> bool {
-    matches!(
-        event.what,
-        EventKind::GroupLost { .. } | EventKind::GroupRelinquished { .. }
-    )
+    matches!(event.what, EventKind::GroupLost { .. } | EventKind::GroupRelinquished { .. })
 }
 
 /// Groups dropped by the broker that they are pinned to or, without an entry, hashed to.

@@ -100,12 +100,7 @@ fn kaas_offsets(
             note = Some(fence_note(&file.fence));
         }
     }
-    OffsetsDetail {
-        rows,
-        cached: BTreeMap::new(),
-        note,
-        warnings,
-    }
+    OffsetsDetail { rows, cached: BTreeMap::new(), note, warnings }
 }
 
 fn fence_note(fence: &Fence) -> Message {
@@ -127,9 +122,5 @@ fn kafka_offsets(cluster: &kafka::Cluster, id: &str) -> OffsetsDetail {
             Message::new(keys::INSPECT_OFFSETS_PARTITION).with("partition", cluster.partition(id))
         }
     };
-    OffsetsDetail {
-        rows: rows.unwrap_or_default(),
-        note: Some(note),
-        ..OffsetsDetail::default()
-    }
+    OffsetsDetail { rows: rows.unwrap_or_default(), note: Some(note), ..OffsetsDetail::default() }
 }

@@ -28,10 +28,7 @@ pub enum FileUse {
 /// The last use of a group's offsets file among the events, with the broker.
 #[must_use]
 pub fn last_file_use(events: &[Event], group: &str) -> Option<(Arc<str>, FileUse)> {
-    let mut of_group = events
-        .iter()
-        .rev()
-        .filter(|event| event.group.as_deref() == Some(group));
+    let mut of_group = events.iter().rev().filter(|event| event.group.as_deref() == Some(group));
     of_group.find_map(|event| {
         let what = match event.what {
             EventKind::FileWritten { .. } => FileUse::Written,
@@ -65,27 +62,15 @@ pub fn offsets_file(
     group: &str,
 ) -> OffsetsFileSummary {
     let named = |key| Message::new(key).with("group", shown(group));
-    let summary = |text, exists, has_problem| OffsetsFileSummary {
-        text,
-        exists,
-        has_problem,
-    };
+    let summary = |text, exists, has_problem| OffsetsFileSummary { text, exists, has_problem };
     let file = match cluster.offsets_file(group) {
         None => return summary(named(keys::OFFSETS_FILE_NONE), false, false),
         Some(Err(_)) => return summary(named(keys::OFFSETS_FILE_INVALID), true, true),
         Some(Ok(file)) => file,
     };
-    let lost = cluster
-        .lost_offsets()
-        .since(since)
-        .filter(|(id, _)| ***id == *group)
-        .count();
+    let lost = cluster.lost_offsets().since(since).filter(|(id, _)| ***id == *group).count();
     if lost > 0 {
-        return summary(
-            named(keys::OFFSETS_FILE_LOST).with("count", u64_of(lost)),
-            true,
-            true,
-        );
+        return summary(named(keys::OFFSETS_FILE_LOST).with("count", u64_of(lost)), true, true);
     }
     let last = last_file_use(events, group);
     let text = named(keys::OFFSETS_FILE)
@@ -99,11 +84,6 @@ pub fn offsets_file(
             },
         )
         .with("use", last.as_ref().map_or("none", |(_, what)| what.into()))
-        .with(
-            "broker",
-            last.as_ref()
-                .map(|(broker, _)| shown(broker))
-                .unwrap_or_default(),
-        );
+        .with("broker", last.as_ref().map(|(broker, _)| shown(broker)).unwrap_or_default());
     summary(text, true, matches!(last, Some((_, FileUse::Fenced))))
 }

@@ -61,13 +61,7 @@ pub fn partition_owners(
     for (key, row) in computed.iter().filter(|(_, row)| row.why == Why::Withheld) {
         if !all.contains_key(key) {
             let reason = OwnerReason::Assignor(row.why);
-            all.insert(
-                key.clone(),
-                PartitionOwner {
-                    member: None,
-                    reason,
-                },
-            );
+            all.insert(key.clone(), PartitionOwner { member: None, reason });
         }
     }
     all
@@ -96,6 +90,5 @@ fn computed(topics: &Topics, group: &dyn ResidentGroup) -> BTreeMap<(Arc<str>, i
         generation_seen: None,
     };
     let rows = Report::of(assignor, &known).partitions.into_iter();
-    rows.map(|row| ((row.topic.clone(), row.partition), row))
-        .collect()
+    rows.map(|row| ((row.topic.clone(), row.partition), row)).collect()
 }

@@ -34,10 +34,7 @@ impl Pending {
 #[must_use]
 pub fn pending_for_group(system: &System, group: &str) -> Vec<Pending> {
     let timers = system.cluster().timers();
-    let copies = system
-        .kaas()
-        .into_iter()
-        .flat_map(|cluster| stale_copies(cluster, group));
+    let copies = system.kaas().into_iter().flat_map(|cluster| stale_copies(cluster, group));
     by_time(
         timers.filter(|timer| timer.group.as_deref() == Some(group)),
         copies.filter_map(|copy| copy.removal),
@@ -79,10 +76,7 @@ pub fn session_ends(system: &System, group: &str) -> BTreeMap<Arc<str>, u64> {
 }
 
 fn reloads(system: &System) -> impl Iterator<Item = PendingLoad> {
-    system
-        .kaas()
-        .into_iter()
-        .flat_map(|cluster| cluster.upcoming())
+    system.kaas().into_iter().flat_map(|cluster| cluster.upcoming())
 }
 
 /// Items without a time come last.
@@ -90,10 +84,8 @@ fn by_time(
     timers: impl Iterator<Item = Deadline<Timer>>,
     reloads: impl Iterator<Item = PendingLoad>,
 ) -> Vec<Pending> {
-    let mut pending: Vec<Pending> = timers
-        .map(Pending::Timer)
-        .chain(reloads.map(Pending::Reload))
-        .collect();
+    let mut pending: Vec<Pending> =
+        timers.map(Pending::Timer).chain(reloads.map(Pending::Reload)).collect();
     pending.sort_by_key(|item| item.at().unwrap_or(u64::MAX));
     pending
 }

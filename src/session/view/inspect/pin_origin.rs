@@ -11,32 +11,19 @@ use crate::keys;
 /// Explains the last change to the pin of `group` that brokers have loaded, if there was one.
 #[must_use]
 pub fn pin_origin(changes: &[AssignmentChange], events: &[Event], group: &str) -> Option<Message> {
-    let loaded = changes
-        .iter()
-        .rev()
-        .filter_map(|change| change.in_force.as_deref());
+    let loaded = changes.iter().rev().filter_map(|change| change.in_force.as_deref());
     let current = loaded.clone().next()?;
     let pin = current.entry(group);
-    let (after, before) = loaded
-        .clone()
-        .zip(loaded.skip(1))
-        .find(|(_, before)| before.entry(group) != pin)?;
-    let mut of_group = events
-        .iter()
-        .rev()
-        .filter(|event| event.group.as_deref() == Some(group));
+    let (after, before) =
+        loaded.clone().zip(loaded.skip(1)).find(|(_, before)| before.entry(group) != pin)?;
+    let mut of_group = events.iter().rev().filter(|event| event.group.as_deref() == Some(group));
     let decision = of_group.find_map(|event| {
         let Cause::Recompute { version } = event.because else {
             return None;
         };
         // Brokers may have skipped the version in which the controller decided.
-        let mut files = changes
-            .iter()
-            .rev()
-            .filter_map(|change| change.file.as_deref());
-        let written = files
-            .find(|file| version_of(file) == version)
-            .unwrap_or(after);
+        let mut files = changes.iter().rev().filter_map(|change| change.file.as_deref());
+        let written = files.find(|file| version_of(file) == version).unwrap_or(after);
         let is_cause = version_of(before) < version
             && version <= version_of(after)
             && written.entry(group) == pin;
@@ -83,11 +70,7 @@ fn controller_decision(
             } else {
                 keys::INSPECT_PINNED_BEFORE_SCALING
             };
-            return Some(
-                Message::new(key)
-                    .with("brokers", slots)
-                    .with("broker", &**to),
-            );
+            return Some(Message::new(key).with("brokers", slots).with("broker", &**to));
         }
         EventKind::EntryRepicked { from, .. } => (keys::INSPECT_PIN_MOVED, from),
         EventKind::EntryRetired { from } => (keys::INSPECT_PIN_REMOVED, from),
@@ -95,9 +78,5 @@ fn controller_decision(
     };
     let health = written.health(from).map_or("unlisted", Health::as_str);
     let reason = Message::new(keys::INSPECT_PIN_REASON).with("health", health);
-    Some(
-        Message::new(key)
-            .with("broker", &**from)
-            .with("reason", vec![reason]),
-    )
+    Some(Message::new(key).with("broker", &**from).with("reason", vec![reason]))
 }

@@ -34,11 +34,7 @@ pub fn placement(system: &System, group: &str) -> Placement {
         System::Kaas(cluster) => (kaas_steps(cluster, group), kaas_warnings(cluster, group)),
         System::Kafka(cluster) => (kafka_steps(cluster, group), kafka_warnings(cluster, group)),
     };
-    Placement {
-        coordinator: coordinator_of(system, group),
-        steps,
-        warnings,
-    }
+    Placement { coordinator: coordinator_of(system, group), steps, warnings }
 }
 
 fn kaas_steps(cluster: &Cluster, group: &str) -> Vec<Message> {
@@ -46,9 +42,7 @@ fn kaas_steps(cluster: &Cluster, group: &str) -> Vec<Message> {
         return vec![Message::new(keys::INSPECT_NO_ASSIGNMENT)];
     };
     let owner = view.owner(group);
-    let file_agrees = cluster
-        .file_view()
-        .is_some_and(|file| file.owner(group) == owner);
+    let file_agrees = cluster.file_view().is_some_and(|file| file.owner(group) == owner);
     let source = if file_agrees {
         Message::new(keys::INSPECT_SOURCE_FILE)
     } else {
@@ -94,17 +88,10 @@ fn hash_steps(view: &View, group: &str) -> Vec<Message> {
     let Some(rule) = fallback_rule(view, group) else {
         return vec![hashed];
     };
-    let alive: Vec<&str> = brokers
-        .alive()
-        .iter()
-        .filter_map(|index| brokers.id(*index))
-        .collect();
+    let alive: Vec<&str> = brokers.alive().iter().filter_map(|index| brokers.id(*index)).collect();
     let fallback = Message::new(keys::INSPECT_FALLBACK)
         .with("preferred", preferred)
-        .with(
-            "health",
-            view.health(preferred).unwrap_or(Health::Dead).as_str(),
-        )
+        .with("health", view.health(preferred).unwrap_or(Health::Dead).as_str())
         .with("rule", vec![rule])
         .with("candidates", name_list(&alive))
         .with("broker", coordinator);
@@ -139,11 +126,7 @@ fn kaas_warnings(cluster: &Cluster, group: &str) -> Vec<Message> {
         .into_iter()
         .filter(|answer| answer.coordinator.as_deref() != coordinator)
         .map(|answer| answer.message());
-    unavailable
-        .into_iter()
-        .chain(file_warning(cluster, group))
-        .chain(dissent)
-        .collect()
+    unavailable.into_iter().chain(file_warning(cluster, group)).chain(dissent).collect()
 }
 
 /// What the file on the volume says about the group, if brokers do not follow it.
@@ -188,9 +171,7 @@ fn kafka_steps(cluster: &kafka::Cluster, group: &str) -> Vec<Message> {
 
 /// Names the brokers that the partition waits for, if only they prevent its election.
 fn no_leader(cluster: &kafka::Cluster, partition: u32) -> Message {
-    let candidates = cluster
-        .replica_sets(partition)
-        .map_or(&[][..], |sets| sets.candidates());
+    let candidates = cluster.replica_sets(partition).map_or(&[][..], |sets| sets.candidates());
     if candidates.is_empty() || cluster.live().any(|id| candidates.contains(id)) {
         return Message::new(keys::INSPECT_NO_LEADER);
     }

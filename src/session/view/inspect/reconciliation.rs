@@ -56,16 +56,12 @@ pub fn group_type(system: &System, events: &[Event], group: &str) -> GroupType {
     if let Some(group) = system.cluster().resident_group(group) {
         return group.group_type();
     }
-    let mut of_group = events
-        .iter()
-        .rev()
-        .filter(|event| event.group.as_deref() == Some(group));
+    let mut of_group = events.iter().rev().filter(|event| event.group.as_deref() == Some(group));
     let last = of_group.find_map(|event| match event.what {
         EventKind::GroupEpochBumped { .. } => Some(GroupType::Consumer),
-        EventKind::GroupCreated
-        | EventKind::GroupConverted {
-            to: GroupType::Classic,
-        } => Some(GroupType::Classic),
+        EventKind::GroupCreated | EventKind::GroupConverted { to: GroupType::Classic } => {
+            Some(GroupType::Classic)
+        }
         _ => None,
     });
     last.unwrap_or_default()
@@ -83,10 +79,7 @@ pub(super) fn waiting_for(group: &DescribedConsumerGroup) -> Message {
         Some(MemberProgress::Away) => keys::INSPECT_WAIT_STATIC,
         Some(MemberProgress::Reconciled) => keys::INSPECT_WAIT_RECONCILED,
     };
-    let members = group
-        .members
-        .iter()
-        .filter(|member| Some(progress(member)) == slowest);
+    let members = group.members.iter().filter(|member| Some(progress(member)) == slowest);
     let mut names: Vec<_> = members.map(|member| &*member.client_id).collect();
     names.sort_by_cached_key(|id| natural_key(id));
     Message::new(key)

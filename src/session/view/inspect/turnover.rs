@@ -33,11 +33,7 @@ pub fn turnovers(playback: &Playback) -> Vec<Turnover> {
     for (position, at) in routing_changes(playback) {
         let after = playback.state_at(position);
         let brokers = after.cluster().all_brokers();
-        let mut turnover = Turnover {
-            at,
-            position,
-            ..Turnover::default()
-        };
+        let mut turnover = Turnover { at, position, ..Turnover::default() };
         for group in known_groups(playback, position, &after) {
             let from = last_coordinators
                 .remove(&group)
@@ -65,14 +61,10 @@ pub fn turnovers(playback: &Playback) -> Vec<Turnover> {
 /// The positions and times at which kaas' brokers load an assignment or Kafka elects leaders.
 fn routing_changes(playback: &Playback) -> BTreeMap<u32, Millis> {
     let changes = playback.assignments();
-    let loads = changes
-        .iter()
-        .zip(changes.iter().skip(1))
-        .filter_map(|(old, new)| {
-            let [before, after] =
-                [old, new].map(|change| change.in_force.as_ref().map(Arc::as_ptr));
-            (before != after).then_some((new.frames, new.at))
-        });
+    let loads = changes.iter().zip(changes.iter().skip(1)).filter_map(|(old, new)| {
+        let [before, after] = [old, new].map(|change| change.in_force.as_ref().map(Arc::as_ptr));
+        (before != after).then_some((new.frames, new.at))
+    });
     let elections = positioned_events(playback).filter_map(|(position, event)| {
         matches!(event.what, EventKind::OffsetsLeaderChanged { .. }).then_some((position, event.at))
     });
@@ -86,11 +78,7 @@ pub(super) fn known_groups(
     state: &Simulation,
 ) -> BTreeSet<Arc<str>> {
     let mut groups = state.cluster().all_groups();
-    for event in playback
-        .events()
-        .iter()
-        .take(playback.events_before(position))
-    {
+    for event in playback.events().iter().take(playback.events_before(position)) {
         match (&event.what, &event.group) {
             (EventKind::GroupCreated, Some(group)) => groups.insert(group.clone()),
             (_, Some(group)) if event.deletes_group() => groups.remove(group),

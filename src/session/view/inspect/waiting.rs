@@ -22,11 +22,7 @@ use crate::keys;
 /// simulation's last event.
 #[must_use]
 pub fn waiting_for(simulation: &Simulation, group: &str, now: Millis) -> Message {
-    let query = Query {
-        simulation,
-        group,
-        now,
-    };
+    let query = Query { simulation, group, now };
     let Some(broker) = live_coordinator(simulation.system(), group) else {
         return query.failover();
     };

@@ -60,53 +60,29 @@ pub fn what_if(system: &System, group: &str, newcomer: &str) -> Outcomes {
 fn kafka_trials(cluster: &kafka::Cluster, group: &str, newcomer: &str) -> Vec<Trial> {
     let trial = |what, commands: &[kafka::Command]| {
         let mut cluster = cluster.clone();
-        cluster
-            .apply(&kafka::Command::Elections {
-                mode: Elections::Auto,
-            })
-            .ok()?;
+        cluster.apply(&kafka::Command::Elections { mode: Elections::Auto }).ok()?;
         for command in commands {
             cluster.apply(command).ok()?;
-            let sessions = cluster
-                .timers()
-                .filter(|timer| timer.what == Timer::BrokerSession);
+            let sessions = cluster.timers().filter(|timer| timer.what == Timer::BrokerSession);
             if let Some(last) = sessions.last() {
                 cluster.advance_to(last.at).ok()?;
             }
         }
-        Some(Trial {
-            what,
-            coordinator: cluster.leader(group).map(ToString::to_string),
-        })
+        Some(Trial { what, coordinator: cluster.leader(group).map(ToString::to_string) })
     };
     let toggled = cluster.broker_ids().map(|id| {
         let broker = id.to_string();
-        let change = |health| {
-            TrialChange::Change(Change::Health {
-                broker: id.to_string(),
-                health,
-            })
-        };
+        let change =
+            |health| TrialChange::Change(Change::Health { broker: id.to_string(), health });
         if cluster.live().any(|live| live == id) {
             return trial(change(Health::Dead), &[kafka::Command::Shutdown { broker }]);
         }
-        let restart = kafka::Command::Restart {
-            broker,
-            load_ms: 0,
-            config: Vec::new(),
-        };
-        trial(
-            change(Health::Alive),
-            &[restart, kafka::Command::ElectPreferred],
-        )
+        let restart = kafka::Command::Restart { broker, load_ms: 0, config: Vec::new() };
+        trial(change(Health::Alive), &[restart, kafka::Command::ElectPreferred])
     });
     let broker = newcomer.to_owned();
-    let added = trial(
-        TrialChange::Joined {
-            broker: broker.clone(),
-        },
-        &[kafka::Command::Add { broker }],
-    );
+    let added =
+        trial(TrialChange::Joined { broker: broker.clone() }, &[kafka::Command::Add { broker }]);
     toggled.chain([added]).flatten().collect()
 }
 
@@ -151,15 +127,9 @@ fn outcomes(trials: Vec<Trial>, current: Option<&str>) -> Outcomes {
         if to.as_deref() == current {
             stays.push(change);
         } else {
-            by_coordinator
-                .entry(to.clone())
-                .or_default()
-                .push((change, to));
+            by_coordinator.entry(to.clone()).or_default().push((change, to));
         }
     }
     let moves = by_coordinator.into_values().flatten();
-    Outcomes {
-        moves: moves.chain(entry.map(|change| (change, None))).collect(),
-        stays,
-    }
+    Outcomes { moves: moves.chain(entry.map(|change| (change, None))).collect(), stays }
 }

@@ -19,16 +19,11 @@ impl Document {
 fn change_label(document: &Document, change: &Change) -> String {
     match (change, change.actions().first()) {
         (Change::Rule { rule, variant }, _) if rule == orrery_session::VERSION => {
-            say(keys::DOCUMENT_VERSION)
-                .arg("version", variant.clone())
-                .text()
+            say(keys::DOCUMENT_VERSION).arg("version", variant.clone()).text()
         }
         (Change::Rule { rule, variant }, _) => {
             let [rule, variant] = quoted_labels(rule, variant);
-            say(keys::DOCUMENT_RULE)
-                .arg("rule", rule)
-                .arg("variant", variant)
-                .text()
+            say(keys::DOCUMENT_RULE).arg("rule", rule).arg("variant", variant).text()
         }
         (Change::Workload(_), _) => t(keys::DOCUMENT_WORKLOAD),
         _ if change.is_rolling_restart() => t(keys::CLUSTER_ROLLING_RESTART),

@@ -147,9 +147,7 @@ impl Document {
 
     /// Leaves out what happens after `end`.
     pub fn of_scenario_until(scenario: &Scenario, end: Millis) -> Result<Self, String> {
-        Self::open_scenario(scenario.clone(), |scenario| {
-            Session::open(&scenario, Some(end))
-        })
+        Self::open_scenario(scenario.clone(), |scenario| Session::open(&scenario, Some(end)))
     }
 
     fn open_scenario(
@@ -194,10 +192,7 @@ impl Document {
     }
 
     pub fn of_lab(lab: Same<Lab>, session: Session) -> Self {
-        let state = State {
-            lab: Some(lab),
-            ..State::new(Title::New, session)
-        };
+        let state = State { lab: Some(lab), ..State::new(Title::New, session) };
         Self(Rc::new(state)).with_title(|locale| say(keys::LAB_TITLE).text_in(locale))
     }
 
@@ -299,9 +294,7 @@ impl Document {
     pub fn deck_title(&self) -> String {
         let is_unnamed = matches!(self.0.title, Title::Example | Title::New);
         let first = is_unnamed.then(|| self.story().lines.into_iter().next());
-        first
-            .flatten()
-            .map_or_else(|| self.title(), |line| line.title.text_in(locale()))
+        first.flatten().map_or_else(|| self.title(), |line| line.title.text_in(locale()))
     }
 
     /// The name for downloads, without an extension.
@@ -367,11 +360,7 @@ impl Document {
     }
 
     pub fn scenario_text(&self) -> Result<String, String> {
-        let unsaved = |error| {
-            say(keys::DOCUMENT_NO_SCENARIO)
-                .arg("reason", describe(error))
-                .text()
-        };
+        let unsaved = |error| say(keys::DOCUMENT_NO_SCENARIO).arg("reason", describe(error)).text();
         self.to_scenario(&self.title()).map_err(unsaved)
     }
 
@@ -475,11 +464,7 @@ impl From<Edit> for DocumentAction {
 
 /// Keeps credentials out of links and storage. Returns their paths.
 fn remove_secrets(files: &mut Files) -> Vec<String> {
-    let secrets = files
-        .keys()
-        .filter(|path| is_secret(path))
-        .cloned()
-        .collect();
+    let secrets = files.keys().filter(|path| is_secret(path)).cloned().collect();
     files.retain(|path, _| !is_secret(path));
     secrets
 }

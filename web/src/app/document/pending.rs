@@ -55,25 +55,17 @@ impl Pending {
     }
 
     pub fn of_files(files: Files, record: Record) -> Self {
-        Self::new(
-            Stage::Files(files, Version::default()),
-            Purpose::Open(Some(Rc::new(record))),
-        )
+        Self::new(Stage::Files(files, Version::default()), Purpose::Open(Some(Rc::new(record))))
     }
 
     fn new(stage: Stage, purpose: Purpose) -> Self {
-        Self {
-            stage: Rc::new(RefCell::new(stage)),
-            purpose,
-        }
+        Self { stage: Rc::new(RefCell::new(stage)), purpose }
     }
 
     /// Does everything that precedes the simulation.
     pub fn prepare(&self) -> Result<(), SessionError> {
-        while matches!(
-            *self.stage.borrow(),
-            Stage::Volume(_) | Stage::Tables(_) | Stage::Files(..)
-        ) {
+        while matches!(*self.stage.borrow(), Stage::Volume(_) | Stage::Tables(_) | Stage::Files(..))
+        {
             self.advance()?;
         }
         Ok(())
@@ -81,11 +73,8 @@ impl Pending {
 
     /// Computes one slice. Returns the session once it is complete.
     pub fn advance(&self) -> Result<Option<Session>, SessionError> {
-        let stage = self
-            .stage
-            .replace(Stage::Files(Files::new(), Version::default()));
-        self.stage
-            .replace(self.after(stage).unwrap_or_else(Stage::Failed));
+        let stage = self.stage.replace(Stage::Files(Files::new(), Version::default()));
+        self.stage.replace(self.after(stage).unwrap_or_else(Stage::Failed));
         match &*self.stage.borrow() {
             Stage::Done(session) => Ok(Some(session.clone())),
             Stage::Failed(error) => Err(error.clone()),

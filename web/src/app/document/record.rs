@@ -76,22 +76,13 @@ impl Document {
 
     /// Opens a record of any version. Ignores fields that it does not know.
     pub fn of_record(json: &str, files: Option<Files>) -> Result<Self, String> {
-        if let Ok(Record {
-            title,
-            session,
-            tables,
-        }) = serde_json::from_str(json)
-        {
+        if let Ok(Record { title, session, tables }) = serde_json::from_str(json) {
             if let Some(files) = tables {
                 return Self::open_tables(title, OpenedTables::read(&files)?, session);
             }
             let mut files = files.unwrap_or_default();
             let secrets = remove_secrets(&mut files);
-            return Self::open(
-                title,
-                pending::start(files, Default::default(), session),
-                secrets,
-            );
+            return Self::open(title, pending::start(files, Default::default(), session), secrets);
         }
         let damaged = || t(keys::DOCUMENT_DAMAGED);
         let record: StoredRecord = serde_json::from_str(json).map_err(|_| damaged())?;
@@ -110,10 +101,8 @@ impl Document {
 
     /// Opens `look.story` of a format 1 record at its stored time.
     pub fn of_second_scenario(json: &str, time: Millis) -> Result<Self, String> {
-        Self::open_scenario(parse(json)?, |scenario| {
-            Session::restore_format_1(scenario, time)
-        })?
-        .apply(DocumentAction::SeekTime(time))
+        Self::open_scenario(parse(json)?, |scenario| Session::restore_format_1(scenario, time))?
+            .apply(DocumentAction::SeekTime(time))
     }
 }
 

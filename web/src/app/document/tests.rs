@@ -14,16 +14,10 @@ fn coordinator(document: &Document, group: &str) -> String {
 
 #[test]
 fn a_record_keeps_the_title_and_the_redo_steps() {
-    let actions = [
-        kill(),
-        DocumentAction::Undo,
-        DocumentAction::Rename("Mine".into()),
-    ];
+    let actions = [kill(), DocumentAction::Undo, DocumentAction::Rename("Mine".into())];
     let edited = actions
         .into_iter()
-        .fold(Document::example(), |document, action| {
-            document.apply(action).unwrap()
-        });
+        .fold(Document::example(), |document, action| document.apply(action).unwrap());
     let reopened = Document::of_record(&edited.record(None), None).unwrap();
     assert_eq!(reopened.title(), "Mine");
     assert_eq!(reopened.undo_label(), None);
@@ -42,10 +36,7 @@ fn a_tick_after_the_end_leaves_nothing_to_render() {
 #[test]
 fn actions_wait_for_a_long_computation() {
     let groups = (0..600).map(|number| format!("g{number}").into()).collect();
-    let add = Edit::AddGroups {
-        groups,
-        kind: NewGroups::Consumers(2),
-    };
+    let add = Edit::AddGroups { groups, kind: NewGroups::Consumers(2) };
     let mut document = Document::empty().apply(add.into()).unwrap();
     assert!(document.progress().is_some());
     let earlier = document.clone();
@@ -53,11 +44,8 @@ fn actions_wait_for_a_long_computation() {
     while document.progress().is_some() {
         document = document.apply(DocumentAction::Continue).unwrap();
     }
-    let labels: Vec<_> = document
-        .actions()
-        .iter()
-        .map(|action| document.label(&action.kind).text())
-        .collect();
+    let labels: Vec<_> =
+        document.actions().iter().map(|action| document.label(&action.kind).text()).collect();
     assert_eq!(labels, ["Add 600 groups", "Kill kaas-1"]);
     let caught_up = earlier.apply(DocumentAction::Continue).unwrap();
     assert_eq!((caught_up.progress(), caught_up.actions().len()), (None, 1));

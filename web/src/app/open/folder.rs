@@ -35,17 +35,10 @@ pub async fn read(items: Vec<Item>, task: &Task) -> TaskResult<Folder> {
     task.begin(keys::OPEN_READING);
     reader.read_files(task).await?;
     if reader.is_truncated {
-        let problem = Problem::Count {
-            limit: reader.budget.limits().files,
-        };
-        reader
-            .files
-            .push(File::truncation(&reader.files, problem.text_in(locale())));
+        let problem = Problem::Count { limit: reader.budget.limits().files };
+        reader.files.push(File::truncation(&reader.files, problem.text_in(locale())));
     }
-    Ok(Folder {
-        files: reader.files,
-        texts: reader.texts,
-    })
+    Ok(Folder { files: reader.files, texts: reader.texts })
 }
 
 /// Opens the files in search of tables or an archive.
@@ -63,9 +56,9 @@ pub async fn search(
                     Content::Read { bytes, .. } => {
                         task.run(open_in_steps(&bytes.to_vec(), path)).await?
                     }
-                    Content::TooLarge(bytes) => Err(InputError::Unread {
-                        problem: Problem::Size { bytes, limit },
-                    }),
+                    Content::TooLarge(bytes) => {
+                        Err(InputError::Unread { problem: Problem::Size { bytes, limit } })
+                    }
                 };
             search.add(path.clone(), opened);
         }
@@ -85,8 +78,7 @@ struct FolderReader {
 impl FolderReader {
     async fn list(&mut self, mut pending: Vec<Item>, task: &Task) -> TaskResult<()> {
         while let Some(item) = pending.pop() {
-            task.advance(self.files.len() + self.unread.len(), 0)
-                .await?;
+            task.advance(self.files.len() + self.unread.len(), 0).await?;
             if self.budget.admit_entries(1) == 0 {
                 self.is_truncated = true;
                 break;
@@ -108,20 +100,11 @@ impl FolderReader {
                     .map(|children| pending.extend(children))
                     .err()
                     .map(browser::describe);
-                self.files.push(File {
-                    path,
-                    kind: FileKind::Dir,
-                    problem,
-                    ..File::default()
-                });
+                self.files.push(File { path, kind: FileKind::Dir, problem, ..File::default() });
             } else if may_open(&path) || !path.contains('/') {
-                self.unread
-                    .insert((path.contains("__consumer_offsets/"), path), item);
+                self.unread.insert((path.contains("__consumer_offsets/"), path), item);
             } else {
-                self.files.push(File {
-                    path,
-                    ..File::default()
-                });
+                self.files.push(File { path, ..File::default() });
             }
         }
         Ok(())
@@ -137,9 +120,8 @@ impl FolderReader {
                 previewed = self.files.len();
                 preview(&self.files, task).await?;
             }
-            let batch: Vec<_> = std::iter::from_fn(|| self.unread.pop_first())
-                .take(CONCURRENT_READS)
-                .collect();
+            let batch: Vec<_> =
+                std::iter::from_fn(|| self.unread.pop_first()).take(CONCURRENT_READS).collect();
             let items: Vec<&Item> = batch.iter().map(|(_, item)| item).collect();
             let budget = self.budget.clone();
             let contents =
@@ -168,18 +150,12 @@ impl FolderReader {
                     Err(problem) => Some(problem.text_in(locale())),
                 }
             }
-            Ok(Content::TooLarge(size)) => self
-                .budget
-                .check_file(size)
-                .err()
-                .map(|problem| problem.text_in(locale())),
+            Ok(Content::TooLarge(size)) => {
+                self.budget.check_file(size).err().map(|problem| problem.text_in(locale()))
+            }
             Err(error) => Some(browser::describe(error)),
         };
-        File {
-            path,
-            problem,
-            ..File::default()
-        }
+        File { path, problem, ..File::default() }
     }
 }
 
@@ -195,11 +171,8 @@ async fn preview(files: &[File], task: &Task) -> TaskResult<()> {
         .take(PREVIEW_MAX)
         .flat_map(|summary| summary.indexes)
         .flat_map(|index| lazy.findings(&volume, index..index + 1));
-    let mut lines = vec![
-        say(keys::OPEN_ERRORS_SO_FAR)
-            .count("count", lazy.report.totals.errors)
-            .text(),
-    ];
+    let mut lines =
+        vec![say(keys::OPEN_ERRORS_SO_FAR).count("count", lazy.report.totals.errors).text()];
     lines.extend(findings.map(|finding| names::visible(&tell(&finding.message)).into_owned()));
     task.set_details(lines);
     Ok(())

@@ -33,18 +33,11 @@ impl Input {
             && path == name
         {
             // The core refuses a credentials file by its name, so its content is never read.
-            let bytes = if is_secret(&name) {
-                Vec::new()
-            } else {
-                read_bytes(file, task).await?
-            };
+            let bytes = if is_secret(&name) { Vec::new() } else { read_bytes(file, task).await? };
             return Self::of_bytes(&bytes, Some(name), task).await;
         }
         let Folder { files, texts } = folder::read(items, task).await?;
-        if !files
-            .iter()
-            .any(|file| file.problem.is_none() && detect::may_belong_to_volume(file))
-        {
+        if !files.iter().any(|file| file.problem.is_none() && detect::may_belong_to_volume(file)) {
             // A folder's own tables come before its folders and archives.
             let is_own =
                 |path: &str| path.matches('/').count() <= 1 && !detect::is_archive_name(path);
@@ -69,9 +62,7 @@ impl Input {
         let name = file.clone().unwrap_or_else(|| t(keys::OPEN_PASTED_NAME));
         task.begin(keys::OPEN_READING);
         // A diagnosis reads an archive that has logs beside its tables.
-        let opened = task
-            .run(input::open_unless_logs(bytes, &name, has_log_extension))
-            .await?;
+        let opened = task.run(input::open_unless_logs(bytes, &name, has_log_extension)).await?;
         let opened = opened.map_err(|error| tell(&error.message(&name)))?;
         task.pause().await?;
         if opened.is_tables(&name) {
@@ -88,22 +79,16 @@ impl Input {
     pub fn unused(&self, items: &[Item]) -> Vec<String> {
         let is_unused = |path: &String| match self {
             Self::Scenario(_) => false,
-            Self::Tables(opened) => opened
-                .tables
-                .files
-                .iter()
-                .all(|file| file.path.split('/').next() != Some(path)),
-            Self::Volume { files, .. } => files
-                .iter()
-                .any(|file| file.path == *path && !detect::may_belong_to_volume(file)),
+            Self::Tables(opened) => {
+                opened.tables.files.iter().all(|file| file.path.split('/').next() != Some(path))
+            }
+            Self::Volume { files, .. } => {
+                files.iter().any(|file| file.path == *path && !detect::may_belong_to_volume(file))
+            }
         };
-        let loose = items
-            .iter()
-            .filter(|item| items.len() > 1 && !item.is_folder())
-            .map(Item::path);
-        loose
-            .filter(|path| !path.contains('/') && !is_manifest(path) && is_unused(path))
-            .collect()
+        let loose =
+            items.iter().filter(|item| items.len() > 1 && !item.is_folder()).map(Item::path);
+        loose.filter(|path| !path.contains('/') && !is_manifest(path) && is_unused(path)).collect()
     }
 
     fn of_tables(opened: Opened, name: &str) -> TaskResult<Self> {
@@ -157,9 +142,7 @@ pub async fn read_part(file: &web_sys::File, start: u64, length: usize) -> Resul
     let part = file
         .slice_with_f64_and_f64(start as f64, start as f64 + length as f64)
         .map_err(describe)?;
-    let buffer = JsFuture::from(part.array_buffer())
-        .await
-        .map_err(describe)?;
+    let buffer = JsFuture::from(part.array_buffer()).await.map_err(describe)?;
     Ok(Uint8Array::new(&buffer).to_vec())
 }
 

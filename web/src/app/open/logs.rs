@@ -39,8 +39,7 @@ pub async fn read_text(text: &str, task: &Task) -> TaskResult<Logs> {
     task.begin(keys::LOGS_READING);
     for (index, part) in text.as_bytes().chunks(PART_BYTES).enumerate() {
         inputs.push(part);
-        task.advance(index / PARTS_PER_MIB, text.len() >> 20)
-            .await?;
+        task.advance(index / PARTS_PER_MIB, text.len() >> 20).await?;
     }
     inputs.end();
     Ok(Logs::of(inputs))
@@ -64,10 +63,7 @@ impl Selection {
             if is_secret(&path) {
                 continue;
             }
-            if path
-                .split('/')
-                .any(|part| part == ROOT_DIR || is_at_top(part, true))
-            {
+            if path.split('/').any(|part| part == ROOT_DIR || is_at_top(part, true)) {
                 selection.volume.push(item);
             } else if item.is_folder() {
                 pending.extend(item.children().await.map_err(browser::describe)?);
@@ -103,10 +99,7 @@ impl Selection {
     /// Diagnoses the files together with the logs that are on screen.
     pub async fn read(&self, task: &Task) -> TaskResult<Logs> {
         if self.files.len() > DIAGNOSED_FILES_MAX {
-            return Err(say(keys::LOGS_TOO_MANY)
-                .count("limit", DIAGNOSED_FILES_MAX)
-                .text()
-                .into());
+            return Err(say(keys::LOGS_TOO_MANY).count("limit", DIAGNOSED_FILES_MAX).text().into());
         }
         let mut inputs = shown_inputs();
         if self.has_volume() {
@@ -135,8 +128,7 @@ async fn stream(item: &Item, inputs: &mut Inputs, task: &Task) -> TaskResult<()>
             break;
         }
         inputs.push(&read_part(&file, start, PART_BYTES).await?);
-        task.advance((start >> 20) as usize, (size >> 20) as usize)
-            .await?;
+        task.advance((start >> 20) as usize, (size >> 20) as usize).await?;
     }
     inputs.end();
     Ok(())
@@ -149,9 +141,7 @@ async fn file_of(item: &Item) -> Result<File, String> {
 
 /// A copy, so that a cancelled read changes nothing.
 fn shown_inputs() -> Inputs {
-    Logs::shown()
-        .map(|logs| logs.inputs.clone())
-        .unwrap_or_default()
+    Logs::shown().map(|logs| logs.inputs.clone()).unwrap_or_default()
 }
 
 /// Also matches rotated files such as `server.log.1.gz`.

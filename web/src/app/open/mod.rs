@@ -69,11 +69,7 @@ impl Opener {
     /// Diagnoses picked files of any kind together with the logs that are on screen.
     pub fn add_to_logs(&self, items: Vec<Item>) {
         self.load(async move |task| {
-            Ok(logs::Selection::of(&items, task)
-                .await?
-                .read(task)
-                .await?
-                .show())
+            Ok(logs::Selection::of(&items, task).await?.read(task).await?.show())
         });
     }
 
@@ -119,10 +115,7 @@ pub async fn activate(loaded: Loaded, task: &Task) -> TaskResult<Loaded> {
     let mut loaded = stored::redirect(loaded, task).await?;
     storage::save_volume(&mut loaded, task).await?;
     task.check()?;
-    loaded
-        .notice
-        .take()
-        .map_or_else(notice::clear, notice::info);
+    loaded.notice.take().map_or_else(notice::clear, notice::info);
     autosave::switch_to(&loaded);
     Ok(loaded)
 }
@@ -207,11 +200,8 @@ pub async fn scenario(text: &str, task: &Task) -> TaskResult<Loaded> {
         task.show().await?;
     }
     let document = Document::of_text(text)?;
-    let notice = orrery_scenario::snapshot_of(text).map(|folder| {
-        say(keys::OPEN_SNAPSHOT_OMITTED)
-            .name("folder", &folder)
-            .text()
-    });
+    let notice = orrery_scenario::snapshot_of(text)
+        .map(|folder| say(keys::OPEN_SNAPSHOT_OMITTED).name("folder", &folder).text());
     let mut open = Open::new(document);
     open.route.step = (!open.document.walkthrough().is_empty()).then_some(1);
     Ok(Loaded::new(open).with_notice(notice))

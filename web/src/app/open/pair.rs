@@ -45,9 +45,9 @@ pub async fn open(items: &[Item], task: &Task) -> TaskResult<Option<Loaded>> {
         ([one, other], None) if !one.before(other)?.is_one_set() => Ok(Some(
             Loaded::new(ordered(one.clone(), other.clone())?).with_notice(not_read(&strays)),
         )),
-        ([one], None) if is_packed => Ok(Some(
-            Loaded::new(one.clone().open(None)?).with_notice(not_read(&strays)),
-        )),
+        ([one], None) if is_packed => {
+            Ok(Some(Loaded::new(one.clone().open(None)?).with_notice(not_read(&strays))))
+        }
         ([], None) if let [(path, text)] = &*scenarios => {
             strays.retain(|stray| stray != path);
             let loaded = super::scenario(text, task).await?;
@@ -79,9 +79,9 @@ async fn read(items: Vec<Item>, task: &Task) -> TaskResult<OpenedCopy> {
 
 async fn snapshot(input: Input, task: &Task) -> TaskResult<OpenedCopy> {
     match input {
-        Input::Volume { name, files } => OpenedVolume::read(name, files, task)
-            .await
-            .map(OpenedCopy::Volume),
+        Input::Volume { name, files } => {
+            OpenedVolume::read(name, files, task).await.map(OpenedCopy::Volume)
+        }
         Input::Tables(opened) => Ok(OpenedCopy::Tables(opened)),
         Input::Scenario(_) => Err(t(keys::OPEN_NOT_A_VOLUME).into()),
     }

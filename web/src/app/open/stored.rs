@@ -79,9 +79,7 @@ fn version(loaded: &mut Loaded, options: &Options) -> Option<DocumentAction> {
     let [one, other] = chosen(options, moving.unwrap_or(reached.saturating_sub(1)));
     let frames = all.get(one.max(other))?.frames;
     let version = view(one.min(other))?.assignment().assignment_version;
-    loaded
-        .route
-        .set_parameter("cluster.version", &version.to_string());
+    loaded.route.set_parameter("cluster.version", &version.to_string());
     Some(DocumentAction::SeekFrame(Flavor::Kaas, frames))
 }
 

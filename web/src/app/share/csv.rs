@@ -73,10 +73,7 @@ mod tests {
             ("", ""),
         ];
         for (text, expected) in cases {
-            assert_eq!(
-                Table::new(&[text, text]).finish(),
-                format!("{expected},{expected}\r\n")
-            );
+            assert_eq!(Table::new(&[text, text]).finish(), format!("{expected},{expected}\r\n"));
         }
     }
 
@@ -87,11 +84,7 @@ mod tests {
         table.row(&["3", "a,b", "c"]);
         assert_eq!(
             table.finish(),
-            concat!(
-                "\"1\",\"a\tb\",\"\"\r\n",
-                "\"2\",\"a \",\"'=c\"\r\n",
-                "3,\"a,b\",c\r\n"
-            )
+            concat!("\"1\",\"a\tb\",\"\"\r\n", "\"2\",\"a \",\"'=c\"\r\n", "3,\"a,b\",c\r\n")
         );
     }
 }

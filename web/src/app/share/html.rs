@@ -25,9 +25,7 @@ extern "C" {
 pub async fn page(document: &Document, route: &Route, task: &Task) -> TaskResult<Blob> {
     // Its reader has not seen the earlier steps.
     let route = match route.step {
-        Some(_) => route
-            .after(Navigation::Step(1))
-            .after(Navigation::EditStep(false)),
+        Some(_) => route.after(Navigation::Step(1)).after(Navigation::EditStep(false)),
         None => route.clone(),
     };
     let snapshots = document.shared_snapshots();
@@ -35,15 +33,10 @@ pub async fn page(document: &Document, route: &Route, task: &Task) -> TaskResult
     let record = file_list::script_safe(&record);
     let mut elements = vec![(RECORD_ELEMENT, record.into())];
     if document.volume().is_some() {
-        elements.push((
-            INPUT_ELEMENT,
-            file_list::write(&snapshots, task).await?.into(),
-        ));
+        elements.push((INPUT_ELEMENT, file_list::write(&snapshots, task).await?.into()));
     }
     let page = JsFuture::from(Promise::resolve(&standalone_page())).await;
-    let page = page
-        .and_then(String::try_from)
-        .map_err(|_| t(keys::SHARE_HTML_UNAVAILABLE))?;
+    let page = page.and_then(String::try_from).map_err(|_| t(keys::SHARE_HTML_UNAVAILABLE))?;
     let (before, after) = page.split_at(page.rfind("</body>").unwrap_or(page.len()));
     let parts = Array::of1(&before.into());
     for (id, json) in elements {

@@ -76,21 +76,15 @@ async fn of_run(
         });
         before = after;
     }
-    Ok(Journal {
-        variant,
-        system: session.runs()[index].flavor(),
-        entries,
-    })
+    Ok(Journal { variant, system: session.runs()[index].flavor(), entries })
 }
 
 fn moves(before: &Run, after: &Run) -> Vec<GroupMove> {
     let [old_view, new_view] =
         [before, after].map(|run| run.assignments().last()?.in_force.as_deref());
     let moves = after.scene().groups.iter().filter_map(|group| {
-        let old = before
-            .scene()
-            .group(&group.id)
-            .filter(|old| old.coordinator != group.coordinator)?;
+        let old =
+            before.scene().group(&group.id).filter(|old| old.coordinator != group.coordinator)?;
         let (reason, rule) = match after.flavor() {
             Flavor::Kaas => {
                 let explained = movement::moves(old_view, new_view, [&group.id]).pop();
@@ -98,12 +92,9 @@ fn moves(before: &Run, after: &Run) -> Vec<GroupMove> {
                     .map(|moved| (tell(&moved.reason), moved.rule.as_str()))
                     .unwrap_or_default()
             }
-            Flavor::Kafka => (
-                say(keys::SHARE_NEW_LEADER)
-                    .count("partition", group.slot?)
-                    .text(),
-                "",
-            ),
+            Flavor::Kafka => {
+                (say(keys::SHARE_NEW_LEADER).count("partition", group.slot?).text(), "")
+            }
         };
         Some(GroupMove {
             group: group.id.clone(),

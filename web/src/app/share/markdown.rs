@@ -19,16 +19,11 @@ fn heading(document: &Document) -> String {
     let mut start = vec![Block::title(document.title().to_string(), None)];
     // An answer names the rules only once there is an action, and never the timers.
     let changes = document.timed_design().changes();
-    let changes = changes
-        .iter()
-        .map(|change| format!("`{}={}`", change.rule, change.value));
+    let changes = changes.iter().map(|change| format!("`{}={}`", change.rule, change.value));
     let version = document.design().version;
     let version = (version != Default::default())
         .then(|| format!("`{}={}`", orrery_session::VERSION, version.as_str()));
-    let changes = version
-        .into_iter()
-        .chain(changes)
-        .reduce(|list, change| list + ", " + &change);
+    let changes = version.into_iter().chain(changes).reduce(|list, change| list + ", " + &change);
     start.extend(changes.map(|changes| Block::Prose {
         text: format!("{} {changes}", t(keys::SHARE_DESIGN)),
         tone: None,
@@ -40,21 +35,11 @@ fn heading(document: &Document) -> String {
 pub(super) fn report(document: &Document, journals: &[Journal]) -> String {
     let mut parts = vec![heading(document)];
     parts.extend(
-        document
-            .volume()
-            .map(|volume| volume.diagnosis.answer.answer.markdown(3, locale())),
+        document.volume().map(|volume| volume.diagnosis.answer.answer.markdown(3, locale())),
     );
     // A volume's answer already names the groups that it has without a coordinator.
     let is_told = document.volume().is_some() && !document.can_undo();
-    let own = || {
-        Some(
-            document
-                .headline(None)
-                .filter(|_| !is_told)?
-                .answer
-                .markdown(3, locale()),
-        )
-    };
+    let own = || Some(document.headline(None).filter(|_| !is_told)?.answer.markdown(3, locale()));
     parts.extend(ticket::markdown().or_else(own));
     parts.push(text(journals.iter().flat_map(history), 2));
     parts.join("\n")
@@ -68,17 +53,13 @@ fn history(journal: &Journal) -> Vec<Block> {
                 || entry.action.kind.appears_in_summary()
                 || !entry.moves.is_empty())
     }));
-    let numbered = (1..)
-        .zip(&actions)
-        .skip(actions.len().saturating_sub(ACTIONS_MAX));
+    let numbered = (1..).zip(&actions).skip(actions.len().saturating_sub(ACTIONS_MAX));
     let steps = numbered.map(|(number, entry)| {
         let mut text = entry.label.clone();
         if !entry.moves.is_empty() {
             text += &format!(
                 " ({})",
-                say(keys::SHARE_MOVES_COUNT)
-                    .count("count", entry.moves.len())
-                    .text()
+                say(keys::SHARE_MOVES_COUNT).count("count", entry.moves.len()).text()
             );
         }
         Block::Step {
@@ -97,45 +78,19 @@ fn history(journal: &Journal) -> Vec<Block> {
 
 /// The last line of a report.
 pub(super) fn link(url: String) -> String {
-    "\n".to_owned()
-        + &text(
-            [Block::Link {
-                text: t(keys::SHARE_OPEN_LINK),
-                url,
-            }],
-            2,
-        )
+    "\n".to_owned() + &text([Block::Link { text: t(keys::SHARE_OPEN_LINK), url }], 2)
 }
 
 fn moves_table(journal: &Journal) -> Option<Block> {
     let moves = &journal.entries.last()?.moves;
-    let headings = [
-        keys::SHARE_GROUP,
-        keys::SHARE_FROM,
-        keys::SHARE_TO,
-        keys::PLAN_REASON,
-    ];
+    let headings = [keys::SHARE_GROUP, keys::SHARE_FROM, keys::SHARE_TO, keys::PLAN_REASON];
     let rows = moves.iter().take(MOVES_MAX).map(|moved| {
-        let [from, to] = [&moved.from, &moved.to].map(|id| {
-            journal
-                .system
-                .broker_name(id.as_deref().unwrap_or("–"))
-                .to_string()
-        });
-        vec![
-            names::shown(&moved.group),
-            from,
-            to,
-            moved.reason.to_string(),
-        ]
+        let [from, to] = [&moved.from, &moved.to]
+            .map(|id| journal.system.broker_name(id.as_deref().unwrap_or("–")).to_string());
+        vec![names::shown(&moved.group), from, to, moved.reason.to_string()]
     });
-    let more = (moves.len() > MOVES_MAX).then(|| {
-        vec![
-            say(keys::COMMON_AND_MORE)
-                .count("count", moves.len() - MOVES_MAX)
-                .text(),
-        ]
-    });
+    let more = (moves.len() > MOVES_MAX)
+        .then(|| vec![say(keys::COMMON_AND_MORE).count("count", moves.len() - MOVES_MAX).text()]);
     (!moves.is_empty()).then(|| Block::table(headings.map(t), rows.chain(more)))
 }
 

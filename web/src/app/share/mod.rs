@@ -129,11 +129,7 @@ impl Format {
             },
             Self::Svg => {
                 let release = document.release().filter(|_| route.view == View::Cluster);
-                svg::image(
-                    &document.deck_title(),
-                    release,
-                    &screen::complete(task).await?,
-                )?
+                svg::image(&document.deck_title(), release, &screen::complete(task).await?)?
             }
         })
     }
@@ -157,15 +153,12 @@ async fn assignment(document: &Document, task: &Task) -> TaskResult<String> {
         Some(_) => document.clone(),
         None => open::computed(document.apply(DocumentAction::Show(Systems::Kaas))?, task).await?,
     };
-    let text = document
-        .primary()
-        .simulation()
-        .system()
-        .kaas()
-        .ok()
-        .and_then(|cluster| match cluster.file_view() {
-            Some(view) => Some(view.assignment().to_pretty()),
-            None => cluster.file_text(ASSIGNMENT).map(|text| text.to_string()),
+    let text =
+        document.primary().simulation().system().kaas().ok().and_then(|cluster| {
+            match cluster.file_view() {
+                Some(view) => Some(view.assignment().to_pretty()),
+                None => cluster.file_text(ASSIGNMENT).map(|text| text.to_string()),
+            }
         });
     Ok(text.ok_or_else(|| t(keys::SHARE_NO_ASSIGNMENT))?)
 }

@@ -24,36 +24,22 @@ pub fn image(title: &str, release: Option<Version>, screen: &Screen) -> Result<S
         _ => Palette::Light,
     };
     if let Screen::Report(report) = screen {
-        return report
-            .image(palette)
-            .ok_or_else(|| t(keys::SHARE_NO_FIGURE));
+        return report.image(palette).ok_or_else(|| t(keys::SHARE_NO_FIGURE));
     }
     let placed = figure::mounted().into_iter().map(|(element, figure)| {
         let bounds = element.get_bounding_client_rect();
         let is_overlay = dom::is_within(&element, ".figure-overlay");
-        (
-            (bounds.left() as i32, bounds.top() as i32),
-            is_overlay,
-            figure,
-        )
+        ((bounds.left() as i32, bounds.top() as i32), is_overlay, figure)
     });
     let mut placed: Vec<_> = placed.collect();
     placed.sort_by_key(|((x, y), is_overlay, _)| (*y, *x, *is_overlay));
-    let left = placed
-        .iter()
-        .map(|((x, _), ..)| *x)
-        .min()
-        .ok_or_else(|| t(keys::SHARE_NO_FIGURE))?;
+    let left =
+        placed.iter().map(|((x, _), ..)| *x).min().ok_or_else(|| t(keys::SHARE_NO_FIGURE))?;
     let top = placed[0].0.1;
-    let figures: Vec<_> = placed
-        .iter()
-        .map(|((x, y), _, figure)| ((x - left, y - top), &**figure))
-        .collect();
-    let width = figures
-        .iter()
-        .map(|((x, _), figure)| x + figure.area.width)
-        .max()
-        .unwrap_or_default();
+    let figures: Vec<_> =
+        placed.iter().map(|((x, y), _, figure)| ((x - left, y - top), &**figure)).collect();
+    let width =
+        figures.iter().map(|((x, _), figure)| x + figure.area.width).max().unwrap_or_default();
     let mut told =
         answer::shown().unwrap_or_else(|| Answer::new(Tone::Neutral, value::name(title)));
     for mode in dom::elements(&page, MODES) {
@@ -79,8 +65,7 @@ fn prose(element: &Element) -> String {
         .into_iter()
         .rev()
         .filter_map(|button| button.text_content());
-    let rest = labels.fold(text.trim(), |text, label| {
-        text.strip_suffix(label.as_str()).unwrap_or(text).trim()
-    });
+    let rest = labels
+        .fold(text.trim(), |text, label| text.strip_suffix(label.as_str()).unwrap_or(text).trim());
     rest.to_owned()
 }

@@ -6,17 +6,13 @@ use super::csv::Table;
 use super::journal::Journal;
 
 pub fn moves(journals: &[Journal]) -> String {
-    let mut table = Table::new(&[
-        "step", "ms", "group", "from", "to", "reason", "rule", "system", "variant",
-    ]);
+    let mut table =
+        Table::new(&["step", "ms", "group", "from", "to", "reason", "rule", "system", "variant"]);
     for journal in journals {
         for (step, entry) in (1..).zip(&journal.entries) {
             for moved in &entry.moves {
                 let [from, to] = [&moved.from, &moved.to].map(|id| {
-                    journal
-                        .system
-                        .broker_name(id.as_deref().unwrap_or_default())
-                        .to_string()
+                    journal.system.broker_name(id.as_deref().unwrap_or_default()).to_string()
                 });
                 table.row(&[
                     &step.to_string(),

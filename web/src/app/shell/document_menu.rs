@@ -32,18 +32,10 @@ enum Prompt {
 }
 
 #[component]
-pub fn DocumentMenu(
-    DocumentMenuProps {
-        state,
-        on_action,
-        opener,
-    }: &DocumentMenuProps,
-) -> Html {
+pub fn DocumentMenu(DocumentMenuProps { state, on_action, opener }: &DocumentMenuProps) -> Html {
     let prompt = use_state_eq(|| None);
     let show = use_callback(prompt.setter(), |next, prompt| prompt.set(next));
-    let on_clear = use_callback(show.clone(), |(), show| {
-        show.emit(Some(Prompt::ClearRecent))
-    });
+    let on_clear = use_callback(show.clone(), |(), show| show.emit(Some(Prompt::ClearRecent)));
     use_commands(keys::SHELL_SECTION_DOCUMENT, {
         let (key, opener) = (state.key.clone(), opener.clone());
         move || commands(&key, &opener)
@@ -80,13 +72,7 @@ struct DocumentsProps {
 
 /// A component of its own, so that storage is read only when the menu opens.
 #[component]
-fn Documents(
-    DocumentsProps {
-        current,
-        opener,
-        on_clear,
-    }: &DocumentsProps,
-) -> Html {
+fn Documents(DocumentsProps { current, opener, on_clear }: &DocumentsProps) -> Html {
     let recent = storage::recent(current);
     html! {
         <>
@@ -162,10 +148,7 @@ fn commands(current: &DocumentKey, opener: &Opener) -> Vec<Command> {
         Command::new(label.text(), open_example(example, opener.clone()))
     });
     // Commands are also collected for each key press, which should not read storage.
-    let recent = super::palette::is_open()
-        .then(|| storage::recent(current))
-        .into_iter()
-        .flatten();
+    let recent = super::palette::is_open().then(|| storage::recent(current)).into_iter().flatten();
     let recent = recent.map(|entry| {
         let label = say(keys::SHELL_OPEN_RECENT).name("title", &entry.title);
         Command::new(label.text(), open_recent(entry, opener.clone()))
@@ -175,18 +158,11 @@ fn commands(current: &DocumentKey, opener: &Opener) -> Vec<Command> {
 
 fn duplicate(state: State, opener: Opener) -> Callback<()> {
     Callback::from(move |()| {
-        let State {
-            document, route, ..
-        } = state.clone();
+        let State { document, route, .. } = state.clone();
         opener.load(async move |_| {
-            let title = say(keys::SHELL_COPY_OF)
-                .name("title", &document.title())
-                .text();
+            let title = say(keys::SHELL_COPY_OF).name("title", &document.title()).text();
             let document = document.apply(DocumentAction::Rename(title))?;
-            Ok(Loaded {
-                drafts: drafts::all(),
-                ..Loaded::new(Open { document, route })
-            })
+            Ok(Loaded { drafts: drafts::all(), ..Loaded::new(Open { document, route }) })
         });
     })
 }

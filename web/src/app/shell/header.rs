@@ -25,30 +25,18 @@ pub(super) struct HeaderProps {
 
 #[component]
 pub(super) fn Header(HeaderProps { state, callbacks }: &HeaderProps) -> Html {
-    let State {
-        document,
-        route,
-        preferences,
-        ..
-    } = state;
+    let State { document, route, preferences, .. } = state;
     use_commands(keys::SHELL_SECTION_DOCUMENT, {
         let callbacks = callbacks.clone();
         let is_presenting = super::views::is_presenting(state);
         // The document is hidden, so nothing may change it.
         move || {
-            if is_presenting {
-                Vec::new()
-            } else {
-                commands(&callbacks)
-            }
+            if is_presenting { Vec::new() } else { commands(&callbacks) }
         }
     });
-    use_effect_with(
-        (document.title(), view_name(route.view)),
-        |(title, view)| {
-            gloo::utils::document().set_title(&format!("{title} · {view} · kaas-orrery"));
-        },
-    );
+    use_effect_with((document.title(), view_name(route.view)), |(title, view)| {
+        gloo::utils::document().set_title(&format!("{title} · {view} · kaas-orrery"));
+    });
     let links = use_memo((route.clone(), preferences.locale), |(route, _)| {
         View::ALL
             .into_iter()
@@ -122,46 +110,24 @@ fn view_name(view: View) -> String {
 /// An empty cluster, with the editor for its first groups.
 fn new_document() -> Open {
     let editor = Navigation::SetOption(View::Cluster, "panel", Some("groups".to_owned()));
-    Open {
-        document: Document::empty(),
-        route: Route::default().after(editor),
-    }
+    Open { document: Document::empty(), route: Route::default().after(editor) }
 }
 
-fn commands(
-    Callbacks {
-        on_action,
-        on_navigate,
-        on_open,
-        ..
-    }: &Callbacks,
-) -> Vec<Command> {
+fn commands(Callbacks { on_action, on_navigate, on_open, .. }: &Callbacks) -> Vec<Command> {
     let views = View::ALL.map(|view| {
         let label = say(keys::SHELL_GO_TO).arg("view", view_name(view)).text();
         Command::new(label, on_navigate.reform(move |()| Navigation::Show(view)))
     });
     let document = [
-        Command::new(
-            t(keys::SHELL_UNDO),
-            on_action.reform(|()| DocumentAction::Undo),
-        )
-        .keys(&["Ctrl Z"]),
-        Command::new(
-            t(keys::SHELL_REDO),
-            on_action.reform(|()| DocumentAction::Redo),
-        )
-        .keys(&["Ctrl Shift Z", "Ctrl Y"]),
-        Command::new(
-            t(keys::SHELL_NEW_CLUSTER),
-            on_open.reform(|()| new_document()),
-        ),
+        Command::new(t(keys::SHELL_UNDO), on_action.reform(|()| DocumentAction::Undo))
+            .keys(&["Ctrl Z"]),
+        Command::new(t(keys::SHELL_REDO), on_action.reform(|()| DocumentAction::Redo))
+            .keys(&["Ctrl Shift Z", "Ctrl Y"]),
+        Command::new(t(keys::SHELL_NEW_CLUSTER), on_open.reform(|()| new_document())),
         Command::new(t(keys::SHELL_OPEN_FILE), Callback::from(|()| pick_files()))
             .keys(&["Ctrl O"])
             .in_fields(),
-        Command::new(
-            t(keys::SHELL_OPEN_FOLDER),
-            Callback::from(|()| pick_folder()),
-        ),
+        Command::new(t(keys::SHELL_OPEN_FOLDER), Callback::from(|()| pick_folder())),
         Command::hint(t(keys::SHELL_PASTE), &["Ctrl V"]),
     ];
     views.into_iter().chain(document).collect()

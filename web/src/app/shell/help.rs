@@ -16,9 +16,7 @@ pub struct HelpProps {
 
 #[component]
 pub fn Help(props: &HelpProps) -> Html {
-    let shortcuts = commands::all()
-        .into_iter()
-        .filter(|(_, command)| !command.keys.is_empty());
+    let shortcuts = commands::all().into_iter().filter(|(_, command)| !command.keys.is_empty());
     let checked = props.single_keys;
     html! {
         <Dialog class="help" title={t(keys::SHELL_HELP)} on_close={&props.on_close}>

@@ -43,13 +43,8 @@ mod tests {
 
     #[test]
     fn prefixes_rank_first_and_subsequences_last() {
-        let texts = [
-            "Kill kaas-1",
-            "Kill kaas-2",
-            "Select risk.limits",
-            "Skill test",
-            "Drain kaas-1",
-        ];
+        let texts =
+            ["Kill kaas-1", "Kill kaas-2", "Select risk.limits", "Skill test", "Drain kaas-1"];
         let ranks = |typed: &str| texts.map(|text| Query::new(typed).rank(text));
         assert_eq!(ranks("kill 1"), [Some(0), None, None, None, None]);
         assert_eq!(ranks("KILL"), [Some(0), Some(0), None, Some(1), None]);

@@ -46,10 +46,7 @@ pub fn start() {
     };
     let progress = Renderer::<Progress>::with_root_and_props(
         loading,
-        ProgressProps {
-            simulated_ms: None,
-            on_cancel: Callback::noop(),
-        },
+        ProgressProps { simulated_ms: None, on_cancel: Callback::noop() },
     )
     .render();
     progress::spawn(async move |task| {
@@ -66,9 +63,7 @@ pub fn start() {
         progress.destroy();
         Renderer::<App>::with_root_and_props(
             root,
-            AppProps {
-                initial: Some(State::new(loaded, preferences)).into(),
-            },
+            AppProps { initial: Some(State::new(loaded, preferences)).into() },
         )
         .render();
         Ok(())
@@ -167,9 +162,7 @@ fn use_computation(state: &State, on_action: &Callback<DocumentAction>) -> Optio
         let on_action = on_action.clone();
         // An interval is due again when a slice ends. A browser delays each of a chain of timeouts by 4 ms.
         let timer = is_pending.then(|| {
-            Interval::new(browser::YIELD_MS, move || {
-                on_action.emit(DocumentAction::Continue)
-            })
+            Interval::new(browser::YIELD_MS, move || on_action.emit(DocumentAction::Continue))
         });
         move || drop(timer)
     });
@@ -179,22 +172,15 @@ fn use_computation(state: &State, on_action: &Callback<DocumentAction>) -> Optio
 /// Starts another view or document at its top or its chosen tab, and focuses it if the focused control is gone.
 #[hook]
 fn use_focus_fallback(state: &State) {
-    use_effect_with(
-        (
-            state.key.clone(),
-            state.route.view,
-            views::is_presenting(state),
-        ),
-        |_| {
-            || {
-                if let Some(main) = dom::find("main") {
-                    main.set_scroll_top(0);
-                }
-                dom::restore_focus(None);
-                show_chosen_tab();
+    use_effect_with((state.key.clone(), state.route.view, views::is_presenting(state)), |_| {
+        || {
+            if let Some(main) = dom::find("main") {
+                main.set_scroll_top(0);
             }
-        },
-    );
+            dom::restore_focus(None);
+            show_chosen_tab();
+        }
+    });
 }
 
 fn listeners(single_keys: bool, opener: Opener) -> [EventListener; 4] {

@@ -47,9 +47,7 @@ pub fn Palette(props: &PaletteProps) -> Html {
     let results = use_state(Vec::<Command>::new);
     let active = use_state_eq(|| 0);
     use_effect_with(*active, |_| {
-        dom::find(".palette [aria-selected=true]")
-            .iter()
-            .for_each(dom::bring_into_view)
+        dom::find(".palette [aria-selected=true]").iter().for_each(dom::bring_into_view)
     });
     let on_query = {
         let (results, active) = (results.setter(), active.setter());
@@ -81,12 +79,8 @@ pub fn Palette(props: &PaletteProps) -> Html {
             setter.set(Vec::new())
         }
     };
-    let onpointerdown = |event: PointerEvent| {
-        event
-            .target_dyn_into()
-            .iter()
-            .for_each(HtmlDialogElement::close)
-    };
+    let onpointerdown =
+        |event: PointerEvent| event.target_dyn_into().iter().for_each(HtmlDialogElement::close);
     html! {
         <dialog class="dialog palette" aria-label={t(keys::SHELL_PALETTE)} {onclose} {onpointerdown}>
             <div class="stack" {onkeydown}>
@@ -123,21 +117,14 @@ fn run(command: &Command) {
 
 /// The matching commands, best first.
 fn search(query: &Query, document: &Document, on_navigate: &Callback<Navigation>) -> Vec<Command> {
-    let selections = matching_selections(query, document)
-        .into_iter()
-        .map(|selection| {
-            let (Selection::Group(id) | Selection::Broker(id)) = &selection;
-            let label = say(keys::SHELL_SELECT).name("name", id).text();
-            Command::new(
-                label,
-                on_navigate.reform(move |()| Navigation::Inspect(selection.clone())),
-            )
-        });
+    let selections = matching_selections(query, document).into_iter().map(|selection| {
+        let (Selection::Group(id) | Selection::Broker(id)) = &selection;
+        let label = say(keys::SHELL_SELECT).name("name", id).text();
+        Command::new(label, on_navigate.reform(move |()| Navigation::Inspect(selection.clone())))
+    });
     let commands = commands::all().into_iter().map(|(_, command)| command);
     let commands = commands.filter(|command| command.run.is_some() && command.keys != KEYS);
-    best(selections.chain(commands), |command| {
-        query.rank(&command.label)
-    })
+    best(selections.chain(commands), |command| query.rank(&command.label))
 }
 
 /// Filters before a label is formatted, because there can be 100,000 groups.
@@ -146,31 +133,18 @@ fn matching_selections(query: &Query, document: &Document) -> Vec<Selection> {
         return Vec::new();
     }
     let scene = document.primary().scene();
-    let brokers = scene
-        .brokers
-        .iter()
-        .map(|broker| Selection::Broker(broker.id.clone()));
-    let groups = scene
-        .groups
-        .iter()
-        .map(|group| Selection::Group(group.id.clone()));
+    let brokers = scene.brokers.iter().map(|broker| Selection::Broker(broker.id.clone()));
+    let groups = scene.groups.iter().map(|group| Selection::Group(group.id.clone()));
     let verb = say(keys::SHELL_SELECT).arg("name", "").text();
-    best(
-        brokers.chain(groups),
-        |(Selection::Group(id) | Selection::Broker(id))| query.rank(&format!("{verb}{id}")),
-    )
+    best(brokers.chain(groups), |(Selection::Group(id) | Selection::Broker(id))| {
+        query.rank(&format!("{verb}{id}"))
+    })
 }
 
 fn best<T>(items: impl Iterator<Item = T>, rank: impl Fn(&T) -> Option<usize>) -> Vec<T> {
-    let mut ranked: Vec<_> = items
-        .filter_map(|item| Some((rank(&item)?, item)))
-        .collect();
+    let mut ranked: Vec<_> = items.filter_map(|item| Some((rank(&item)?, item))).collect();
     ranked.sort_by_key(|(rank, _)| *rank);
-    ranked
-        .into_iter()
-        .take(RESULTS_MAX)
-        .map(|(_, item)| item)
-        .collect()
+    ranked.into_iter().take(RESULTS_MAX).map(|(_, item)| item).collect()
 }
 
 fn field() -> Option<HtmlInputElement> {

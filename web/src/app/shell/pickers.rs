@@ -48,9 +48,7 @@ pub struct PickersProps {
 #[component]
 pub fn Pickers(props: &PickersProps) -> Html {
     let is_dragging = use_state_eq(|| false);
-    use_memo(props.opener.clone(), |opener| {
-        listeners(opener, &is_dragging.setter())
-    });
+    use_memo(props.opener.clone(), |opener| listeners(opener, &is_dragging.setter()));
     let onchange = |open: fn(&Opener, Vec<files::Item>)| {
         let opener = props.opener.clone();
         move |event: Event| open(&opener, files::picked(&event.target_unchecked_into()))
@@ -102,10 +100,7 @@ fn on_drag(event: &DragEvent, opener: &Opener, is_dragging: &UseStateSetter<bool
 
 fn on_paste(event: &ClipboardEvent, opener: &Opener) {
     let is_taken = event.default_prevented()
-        || event
-            .target_dyn_into()
-            .as_ref()
-            .is_some_and(dom::is_text_field);
+        || event.target_dyn_into().as_ref().is_some_and(dom::is_text_field);
     if !is_taken {
         open_pasted(event, opener, false);
     }

@@ -23,9 +23,7 @@ pub fn SettingsMenu(props: &SettingsMenuProps) -> Html {
     let (preferences, on_change) = (props.preferences, &props.on_change);
     let shows_help = use_state_eq(|| false);
     let show_help = use_callback(shows_help.setter(), |show, shows_help| shows_help.set(show));
-    use_memo(preferences, |_| {
-        follow_system_theme(preferences, on_change.clone())
-    });
+    use_memo(preferences, |_| follow_system_theme(preferences, on_change.clone()));
     use_commands(keys::SHELL_SECTION_PAGE, {
         let (on_change, on_help) = (on_change.clone(), show_help.reform(|()| true));
         move || commands(preferences, &on_change, on_help.clone())
@@ -63,14 +61,9 @@ fn follow_system_theme(
     preferences: Preferences,
     on_change: Callback<Preferences>,
 ) -> Option<EventListener> {
-    let query = gloo::utils::window()
-        .match_media(Theme::DARK_QUERY)
-        .ok()??;
+    let query = gloo::utils::window().match_media(Theme::DARK_QUERY).ok()??;
     Some(EventListener::new(&query, "change", move |_| {
-        on_change.emit(Preferences {
-            system_theme: Theme::of_system(),
-            ..preferences
-        });
+        on_change.emit(Preferences { system_theme: Theme::of_system(), ..preferences });
     }))
 }
 
@@ -80,47 +73,23 @@ fn commands(
     on_help: Callback<()>,
 ) -> Vec<Command> {
     let set = |label, next: Preferences| Command::new(label, on_change.reform(move |()| next));
-    let other_theme = if preferences.theme() == Theme::Dark {
-        Theme::Light
-    } else {
-        Theme::Dark
-    };
+    let other_theme = if preferences.theme() == Theme::Dark { Theme::Light } else { Theme::Dark };
     // Switching back to the system's theme follows the system again.
     let chosen_theme = Some(other_theme).filter(|theme| *theme != preferences.system_theme);
-    let locale = if preferences.locale == Locale::English {
-        Locale::Chinese
-    } else {
-        Locale::English
-    };
+    let locale =
+        if preferences.locale == Locale::English { Locale::Chinese } else { Locale::English };
     let mut commands = vec![
         Command::new(t(keys::SHELL_PALETTE), Callback::from(|()| palette::open()))
             .keys(palette::KEYS)
             .in_fields(),
         Command::new(t(keys::SHELL_HELP), on_help).keys(&["?"]),
-        set(
-            t(keys::SHELL_SWITCH_THEME),
-            Preferences {
-                chosen_theme,
-                ..preferences
-            },
-        )
-        .keys(&["T"]),
-        set(
-            t(keys::SHELL_SWITCH_LANGUAGE),
-            Preferences {
-                locale,
-                ..preferences
-            },
-        )
-        .keys(&["L"]),
+        set(t(keys::SHELL_SWITCH_THEME), Preferences { chosen_theme, ..preferences }).keys(&["T"]),
+        set(t(keys::SHELL_SWITCH_LANGUAGE), Preferences { locale, ..preferences }).keys(&["L"]),
     ];
     commands.extend(THEMES.map(|(chosen_theme, name)| {
         set(
             say(keys::SHELL_SET_THEME).arg("theme", t(name)).text(),
-            Preferences {
-                chosen_theme,
-                ..preferences
-            },
+            Preferences { chosen_theme, ..preferences },
         )
     }));
     commands

@@ -41,12 +41,10 @@ pub fn ShareMenu(props: &ShareMenuProps) -> Html {
         let (document, route) = shared.clone();
         progress::spawn(async move |task| export.run(document, &route, task).await);
     });
-    let on_link = use_callback(
-        (shared, on_problem.clone()),
-        |(), ((document, route), on_problem)| {
+    let on_link =
+        use_callback((shared, on_problem.clone()), |(), ((document, route), on_problem)| {
             copy_link(document, route, on_problem.reform(Some));
-        },
-    );
+        });
     let downloads = downloads(&props.route);
     use_commands(keys::SHELL_SECTION_DOCUMENT, {
         let (on_link, on_export) = (on_link.clone(), on_export.clone());
@@ -63,13 +61,7 @@ pub fn ShareMenu(props: &ShareMenuProps) -> Html {
     });
     let item = |(label, export)| html! { <MenuItem label={t(label)} on_select={on_export.reform(move |()| export)} /> };
     let shows_logs = Logs::selected(&props.route.options(props.route.view)).is_some();
-    let hint = |key| {
-        t(if shows_logs {
-            keys::SHARE_WITHOUT_LOGS
-        } else {
-            key
-        })
-    };
+    let hint = |key| t(if shows_logs { keys::SHARE_WITHOUT_LOGS } else { key });
     let on_html = on_export.reform(|()| Export::Html);
     html! {
         <>
@@ -99,9 +91,8 @@ fn copy_link(document: &Document, route: &Route, on_problem: Callback<LinkProble
     let Some(url) = share::url(document, route) else {
         return on_problem.emit(LinkProblem::TooLarge);
     };
-    let is_local = ["file:", "http://127.", "http://localhost"]
-        .iter()
-        .any(|start| url.starts_with(start));
+    let is_local =
+        ["file:", "http://127.", "http://localhost"].iter().any(|start| url.starts_with(start));
     let sentences = [
         Some(keys::SHARE_LINK_COPIED),
         document.volume().map(|_| keys::SHARE_HAS_VOLUME),
@@ -110,14 +101,9 @@ fn copy_link(document: &Document, route: &Route, on_problem: Callback<LinkProble
     ];
     wasm_bindgen_futures::spawn_local(async move {
         match browser::write_clipboard(&url).await {
-            true => notice::info(
-                sentences
-                    .into_iter()
-                    .flatten()
-                    .map(t)
-                    .collect::<Vec<_>>()
-                    .join(" "),
-            ),
+            true => {
+                notice::info(sentences.into_iter().flatten().map(t).collect::<Vec<_>>().join(" "))
+            }
             false => on_problem.emit(LinkProblem::NoClipboard { url }),
         }
     });
@@ -153,14 +139,8 @@ fn downloads(route: &Route) -> [(Key, Export); 4] {
         false => keys::SHARE_DOWNLOAD_MOVES,
     };
     [
-        (
-            keys::SHARE_DOWNLOAD_SCENARIO,
-            Export::Download(Format::Scenario),
-        ),
-        (
-            keys::SHARE_DOWNLOAD_ASSIGNMENT,
-            Export::Download(Format::Assignment),
-        ),
+        (keys::SHARE_DOWNLOAD_SCENARIO, Export::Download(Format::Scenario)),
+        (keys::SHARE_DOWNLOAD_ASSIGNMENT, Export::Download(Format::Assignment)),
         (csv, Export::Download(Format::Csv)),
         (keys::SHARE_DOWNLOAD_SVG, Export::Download(Format::Svg)),
     ]

@@ -22,12 +22,7 @@ use crate::widgets::fields::OpenInput;
 
 /// The view that the route names. The key resets a view's own state when another document opens.
 pub fn current(state: &State, callbacks: &Callbacks) -> Html {
-    let Callbacks {
-        on_action,
-        on_navigate,
-        on_open,
-        ..
-    } = callbacks;
+    let Callbacks { on_action, on_navigate, on_open, .. } = callbacks;
     let (document, route) = (state.document.clone(), &state.route);
     let key = document.id();
     if let Some(built_in) = route.built_in() {
@@ -82,31 +77,18 @@ pub fn current(state: &State, callbacks: &Callbacks) -> Html {
 }
 
 /// The document, and the logs that are shown in its place.
-pub fn open_input(
-    State {
-        document, route, ..
-    }: &State,
-) -> OpenInput {
+pub fn open_input(State { document, route, .. }: &State) -> OpenInput {
     let logs =
         Logs::selected(&route.options(View::Diagnose)).filter(|_| route.view == View::Diagnose);
     OpenInput {
         document: document.id(),
-        snapshots: document
-            .before()
-            .cloned()
-            .into_iter()
-            .chain(document.copy())
-            .collect(),
+        snapshots: document.before().cloned().into_iter().chain(document.copy()).collect(),
         incident: logs.map(|logs| logs.incident),
     }
 }
 
 /// Whether a walkthrough has the whole window.
-pub fn is_presenting(
-    State {
-        document, route, ..
-    }: &State,
-) -> bool {
+pub fn is_presenting(State { document, route, .. }: &State) -> bool {
     let is_own =
         route.step.is_some() && route.lesson.is_none() && !document.walkthrough().is_empty();
     route.built_in().is_some()
@@ -122,9 +104,7 @@ fn no_cluster(stopped: &Stopped, is_real: bool, callbacks: &Callbacks) -> Html {
         });
         html! { <button type="button" class="btn" {onclick}>{ t(label) }</button> }
     };
-    let diagnose = callbacks
-        .on_navigate
-        .reform(|_: MouseEvent| Navigation::Show(View::Diagnose));
+    let diagnose = callbacks.on_navigate.reform(|_: MouseEvent| Navigation::Show(View::Diagnose));
     html! {
         <div class="page">
             <h1>{ t(keys::SHELL_NOT_SIMULATED) }</h1>

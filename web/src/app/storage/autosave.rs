@@ -33,15 +33,10 @@ pub fn switch_to(next: &Loaded) {
     }
     drafts::replace_all(next.drafts.clone());
     AUTOSAVE.with_borrow_mut(|autosave| {
-        autosave
-            .previous
-            .retain(|previous| previous.key != next.key);
+        autosave.previous.retain(|previous| previous.key != next.key);
         autosave.previous.splice(..0, outgoing);
         autosave.previous.truncate(IN_MEMORY_MAX);
-        autosave.current = Some(Loaded {
-            notice: None,
-            ..next.clone()
-        });
+        autosave.current = Some(Loaded { notice: None, ..next.clone() });
     });
     // Saving at once replaces the entry that the document was loaded from.
     flush();
@@ -50,10 +45,7 @@ pub fn switch_to(next: &Loaded) {
 /// Notes the latest state and schedules a save.
 pub fn track(state: &State) {
     AUTOSAVE.with_borrow_mut(|autosave| {
-        if let Some(current) = autosave
-            .current
-            .as_mut()
-            .filter(|current| current.key == state.key)
+        if let Some(current) = autosave.current.as_mut().filter(|current| current.key == state.key)
         {
             current.is_pristine &= current.document == state.document;
             current.document = state.document.clone();
@@ -90,29 +82,20 @@ pub fn flush() {
 /// The document that is shown. `None` while the page starts.
 pub fn current() -> Option<Loaded> {
     let current = AUTOSAVE.with_borrow(|autosave| autosave.current.clone())?;
-    Some(Loaded {
-        drafts: drafts::all(),
-        ..current
-    })
+    Some(Loaded { drafts: drafts::all(), ..current })
 }
 
 /// The current or a recently shown document.
 pub fn in_memory(key: &DocumentKey) -> Option<Loaded> {
     let previous = AUTOSAVE.with_borrow(|autosave| autosave.previous.clone());
-    current()
-        .into_iter()
-        .chain(previous)
-        .find(|loaded| loaded.key == *key)
+    current().into_iter().chain(previous).find(|loaded| loaded.key == *key)
 }
 
 /// The copy that was open before the current document.
 pub fn previous_copy() -> Option<OpenedCopy> {
     AUTOSAVE.with_borrow(|autosave| {
         let current = autosave.current.as_ref()?.document.copy();
-        let mut copies = autosave
-            .previous
-            .iter()
-            .filter_map(|loaded| loaded.document.copy());
+        let mut copies = autosave.previous.iter().filter_map(|loaded| loaded.document.copy());
         copies.find(|copy| Some(copy) != current.as_ref())
     })
 }

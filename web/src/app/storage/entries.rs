@@ -72,11 +72,7 @@ thread_local! {
 }
 
 pub fn unique_id() -> String {
-    format!(
-        "{:x}-{:x}",
-        Date::now() as u64,
-        (Math::random() * 1e9) as u64
-    )
+    format!("{:x}-{:x}", Date::now() as u64, (Math::random() * 1e9) as u64)
 }
 
 /// All entries, newest first.
@@ -100,9 +96,7 @@ pub fn distinct_slots<'a>(entries: impl Iterator<Item = &'a Entry>) -> Vec<Strin
 
 /// The slot to which this tab last wrote the document.
 pub fn slot_of(key: &DocumentKey) -> Option<String> {
-    session_storage()?
-        .get_item(&format!("{POINTER_PREFIX}{}", key.0))
-        .ok()?
+    session_storage()?.get_item(&format!("{POINTER_PREFIX}{}", key.0)).ok()?
 }
 
 pub fn find(key: &DocumentKey) -> Option<Entry> {
@@ -113,9 +107,7 @@ pub fn find(key: &DocumentKey) -> Option<Entry> {
 pub fn write(key: &DocumentKey, mut entry: Entry) -> bool {
     entry.saved = Date::now() as u64;
     entry.slot = writable_slot(key);
-    let text = serde_json::to_string(&entry)
-        .ok()
-        .filter(|text| text.len() <= ENTRY_BYTES_MAX);
+    let text = serde_json::to_string(&entry).ok().filter(|text| text.len() <= ENTRY_BYTES_MAX);
     let (Some(storage), Some(text)) = (browser::local_storage(), text) else {
         return false;
     };
@@ -127,12 +119,7 @@ pub fn write(key: &DocumentKey, mut entry: Entry) -> bool {
     let originals = distinct_slots([&entry].into_iter().chain(&others));
     // The last is evicted first.
     others.sort_by_cached_key(|other| {
-        (
-            is_replaced(other),
-            !originals.contains(&other.slot),
-            !other.has_draft(),
-            other.unedited,
-        )
+        (is_replaced(other), !originals.contains(&other.slot), !other.has_draft(), other.unedited)
     });
     let is_loss = |other: &Entry| other.has_work() && originals.contains(&other.slot);
     let total = others.len();
@@ -151,17 +138,10 @@ pub fn write(key: &DocumentKey, mut entry: Entry) -> bool {
     }
     update_pointers(key, &entry, &evicted);
     evicted.iter().for_each(remove);
-    let lost: Vec<_> = evicted
-        .iter()
-        .filter(|old| is_loss(old))
-        .map(|old| old.title.as_str())
-        .collect();
+    let lost: Vec<_> =
+        evicted.iter().filter(|old| is_loss(old)).map(|old| old.title.as_str()).collect();
     if !lost.is_empty() {
-        notice::info(
-            say(keys::OPEN_EVICTED)
-                .name("titles", &lost.join(", "))
-                .text(),
-        );
+        notice::info(say(keys::OPEN_EVICTED).name("titles", &lost.join(", ")).text());
     }
     true
 }
@@ -169,14 +149,9 @@ pub fn write(key: &DocumentKey, mut entry: Entry) -> bool {
 /// A slot of this page load. Equal documents share a slot, which neither may overwrite.
 fn writable_slot(key: &DocumentKey) -> String {
     let base = PAGE_ID.with(|page| format!("{SLOT_PREFIX}{}.{page}", key.0));
-    let slot = slot_of(key)
-        .filter(|slot| slot.starts_with(&base))
-        .unwrap_or_else(|| base.clone());
+    let slot = slot_of(key).filter(|slot| slot.starts_with(&base)).unwrap_or_else(|| base.clone());
     let own = format!("{POINTER_PREFIX}{}", key.0);
-    match pointers()
-        .iter()
-        .any(|(pointer, target)| *pointer != own && *target == slot)
-    {
+    match pointers().iter().any(|(pointer, target)| *pointer != own && *target == slot) {
         true => format!("{base}-{}", unique_id()),
         false => slot,
     }

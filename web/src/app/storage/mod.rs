@@ -65,11 +65,8 @@ pub struct Loaded {
 impl Loaded {
     pub fn new(Open { document, route }: Open) -> Self {
         let secrets = document.omitted_secrets();
-        let notice = (!secrets.is_empty()).then(|| {
-            say(keys::OPEN_SECRETS_OMITTED)
-                .name("files", &secrets.join(", "))
-                .text()
-        });
+        let notice = (!secrets.is_empty())
+            .then(|| say(keys::OPEN_SECRETS_OMITTED).name("files", &secrets.join(", ")).text());
         Self {
             key: DocumentKey::new(""),
             document,
@@ -95,30 +92,16 @@ impl Loaded {
         Self::restored_with(restored, Drafts::default())
     }
 
-    fn restored_with(
-        Restored {
-            open,
-            second,
-            unknown,
-        }: Restored,
-        drafts: Drafts,
-    ) -> Self {
+    fn restored_with(Restored { open, second, unknown }: Restored, drafts: Drafts) -> Self {
         let loaded = match second {
             // Format 1 has drafts only for the cluster that is not shown.
-            Some(second) => Self::new(open).with_notice(save_second(&Self {
-                drafts,
-                ..Self::new(second)
-            })),
-            None => Self {
-                drafts,
-                ..Self::new(open)
-            },
+            Some(second) => {
+                Self::new(open).with_notice(save_second(&Self { drafts, ..Self::new(second) }))
+            }
+            None => Self { drafts, ..Self::new(open) },
         };
-        let notice = (!unknown.is_empty()).then(|| {
-            say(keys::OPEN_UNKNOWN_FIELDS)
-                .name("fields", &unknown.join(", "))
-                .text()
-        });
+        let notice = (!unknown.is_empty())
+            .then(|| say(keys::OPEN_UNKNOWN_FIELDS).name("fields", &unknown.join(", ")).text());
         loaded.with_notice(notice)
     }
 
@@ -176,9 +159,7 @@ pub fn entry_of(key: &str) -> Option<Entry> {
 
 /// The stored drafts of a document.
 pub fn drafts_of(key: &DocumentKey) -> Drafts {
-    entries::find(key)
-        .map(|entry| entry.drafts)
-        .unwrap_or_default()
+    entries::find(key).map(|entry| entry.drafts).unwrap_or_default()
 }
 
 /// Loads the document that was stored last, or else the first example.
@@ -201,9 +182,7 @@ pub async fn load_entry(entry: Entry, task: &Task) -> TaskResult<Loaded> {
         Some(session) => {
             let mut record = link::read_stored(session)?;
             if let Some(id) = &entry.volume {
-                let json = database::get(id)
-                    .await
-                    .map_err(|_| t(keys::OPEN_NOT_STORED))?;
+                let json = database::get(id).await.map_err(|_| t(keys::OPEN_NOT_STORED))?;
                 record.attach(file_list::read(&json, task).await?);
             }
             record.look = entry.look;
@@ -238,18 +217,9 @@ pub async fn save_volume(loaded: &mut Loaded, task: &Task) -> TaskResult<()> {
 
 /// Stores a document. Returns `false` if storage is full or disabled.
 fn save(loaded: &Loaded) -> bool {
-    let Loaded {
-        document,
-        route,
-        drafts,
-        ..
-    } = loaded;
+    let Loaded { document, route, drafts, .. } = loaded;
     let volume = volume_id(document);
-    let files = if volume.is_some() {
-        VolumeFiles::Separate
-    } else {
-        VolumeFiles::Included
-    };
+    let files = if volume.is_some() { VolumeFiles::Separate } else { VolumeFiles::Included };
     let record = record::write(document, &document.snapshots(), &Route::default(), files);
     let entry = Entry {
         title: document.title(),
@@ -272,9 +242,7 @@ fn volume_id(document: &Document) -> Option<String> {
     document
         .volumes()
         .find(|volume| volume.bytes > INLINE_BYTES_MAX || volume.files.len() > INLINE_FILES_MAX)?;
-    let ids = document
-        .volumes()
-        .map(|volume| format!("{:016x}", volume.fingerprint));
+    let ids = document.volumes().map(|volume| format!("{:016x}", volume.fingerprint));
     Some(Vec::from_iter(ids).join("-"))
 }
 

@@ -13,9 +13,7 @@ use crate::widgets::menu::MenuItem;
 #[component]
 pub fn CompareMenu(props: &ToolbarProps) -> Html {
     let (document, current) = (&props.document, props.options.comparison);
-    let has_consumers = !document
-        .protocol_variations(props.group.as_deref())
-        .is_empty();
+    let has_consumers = !document.protocol_variations(props.group.as_deref()).is_empty();
     let item = |comparison: Option<Comparison>, label, hint: Option<_>, is_possible: bool| {
         let props = props.clone();
         let on_select = Callback::from(move |()| choose(&props, comparison));
@@ -37,13 +35,7 @@ pub fn CompareMenu(props: &ToolbarProps) -> Html {
 
 /// Also prepares what the comparison needs: one system, a faulty rule, a branch, or a change of consumers.
 fn choose(
-    ToolbarProps {
-        document,
-        compared_group,
-        on_action,
-        on_setting,
-        ..
-    }: &ToolbarProps,
+    ToolbarProps { document, compared_group, on_action, on_setting, .. }: &ToolbarProps,
     comparison: Option<Comparison>,
 ) {
     if comparison.is_some() && document.systems() == Systems::Both {

@@ -71,10 +71,7 @@ impl Filter {
 
     /// A callback that shows the bar and focuses the search field.
     pub fn opener(&self, on_filter: &Callback<Self>) -> Callback<()> {
-        let opened = Self {
-            is_open: true,
-            ..self.clone()
-        };
+        let opened = Self { is_open: true, ..self.clone() };
         on_filter.reform(move |()| {
             dom::focus(SEARCH_FIELD);
             opened.clone()
@@ -90,10 +87,7 @@ impl Filter {
         let matches = |group: &SceneGroup| {
             (text.is_empty() || group.id.to_lowercase().contains(&text))
                 && (self.criteria.is_empty()
-                    || self
-                        .criteria
-                        .iter()
-                        .any(|criterion| criterion.matches(run, group)))
+                    || self.criteria.iter().any(|criterion| criterion.matches(run, group)))
         };
         run.scene().groups.iter().map(matches).collect()
     }
@@ -103,14 +97,8 @@ impl Filter {
 #[hook]
 pub fn use_matches(run: RunState, filter: Filter) -> Same<Vec<bool>> {
     // Only this criterion can change while the scene stays the same.
-    let state = filter
-        .criteria
-        .contains(&Criterion::NotInMemory)
-        .then(|| run.clone());
-    Same(use_memo(
-        (run.shared_scene(), state, filter),
-        |(_, _, filter)| filter.apply(&run),
-    ))
+    let state = filter.criteria.contains(&Criterion::NotInMemory).then(|| run.clone());
+    Same(use_memo((run.shared_scene(), state, filter), |(_, _, filter)| filter.apply(&run)))
 }
 
 /// Whether there are more groups than the cards show at 1280x720.
@@ -134,12 +122,7 @@ pub struct FilterBarProps {
 
 #[component]
 pub fn FilterBar(props: &FilterBarProps) -> Html {
-    let FilterBarProps {
-        runs,
-        filter,
-        on_filter,
-        ..
-    } = props;
+    let FilterBarProps { runs, filter, on_filter, .. } = props;
     let run = &runs[0];
     let matches = use_matches(run.clone(), filter.clone());
     let count = matches.iter().filter(|matches| **matches).count();
@@ -155,8 +138,7 @@ pub fn FilterBar(props: &FilterBarProps) -> Html {
     // Memory changes with nearly every frame, so it is counted only while the user filters.
     let of_memory = use_memo(filter.is_open.then(|| runs.clone()), |runs| {
         let uncounted = (Criterion::NotInMemory, Vec::new());
-        runs.as_ref()
-            .map_or(uncounted, |_| totals_of(Criterion::NotInMemory))
+        runs.as_ref().map_or(uncounted, |_| totals_of(Criterion::NotInMemory))
     });
     // If the number of entries changed, Yew would replace the search field, which would lose the focus.
     let totals = of_scenes.iter().chain([&*of_memory]);
@@ -187,11 +169,7 @@ pub fn FilterBar(props: &FilterBarProps) -> Html {
     let select_all = props.on_select.reform({
         let scene = run.shared_scene();
         move |()| {
-            let found = scene
-                .groups
-                .iter()
-                .zip(matches.iter())
-                .filter(|(_, matches)| **matches);
+            let found = scene.groups.iter().zip(matches.iter()).filter(|(_, matches)| **matches);
             SelectionChange::Groups(found.map(|(group, _)| group.id.clone()).collect())
         }
     });

@@ -58,14 +58,10 @@ fn WorkloadButton(props: &WorkloadProps) -> Html {
         event.prevent_default();
         let form: Element = event.target_unchecked_into();
         let rate = |name| {
-            dom::property(&dom::property(&form, name), "valueAsNumber")
-                .as_f64()
-                .unwrap_or_default() as u32
+            dom::property(&dom::property(&form, name), "valueAsNumber").as_f64().unwrap_or_default()
+                as u32
         };
-        on_apply.emit(Workload {
-            produced: rate("produced"),
-            processed: rate("processed"),
-        });
+        on_apply.emit(Workload { produced: rate("produced"), processed: rate("processed") });
         close.emit(());
     };
     let field = |name: &'static str, label, value: u32| {

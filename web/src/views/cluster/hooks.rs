@@ -64,10 +64,7 @@ pub fn use_settings(
             _ => {}
         }
         // The choice between a figure and its chart ends when either is replaced.
-        if matches!(
-            setting,
-            Setting::GroupFigure(_) | Setting::Records(_) | Setting::Table(true)
-        ) {
+        if matches!(setting, Setting::GroupFigure(_) | Setting::Records(_) | Setting::Table(true)) {
             on_navigate.emit(Setting::Shown(None).into());
         }
         on_navigate.emit(setting.into())
@@ -80,9 +77,8 @@ pub fn use_drawer(
     open: Option<DrawerTab>,
     on_setting: &Callback<Setting>,
 ) -> (Callback<Option<DrawerTab>>, Callback<()>) {
-    let on_tab = use_callback(on_setting.clone(), |tab, on_setting| {
-        on_setting.emit(Setting::Drawer(tab))
-    });
+    let on_tab =
+        use_callback(on_setting.clone(), |tab, on_setting| on_setting.emit(Setting::Drawer(tab)));
     let last_tab = use_mut_ref(|| DrawerTab::Events);
     if let Some(tab) = open {
         last_tab.replace(tab);
@@ -99,14 +95,11 @@ pub fn use_closing_group_figure(
     on_setting: &Callback<Setting>,
 ) {
     let lacks_group = options.group_figure && !matches!(selection, Some(Selection::Group(_)));
-    use_effect_with(
-        (lacks_group, on_setting.clone()),
-        |(lacks_group, on_setting)| {
-            if *lacks_group {
-                on_setting.emit(Setting::GroupFigure(false));
-            }
-        },
-    );
+    use_effect_with((lacks_group, on_setting.clone()), |(lacks_group, on_setting)| {
+        if *lacks_group {
+            on_setting.emit(Setting::GroupFigure(false));
+        }
+    });
 }
 
 /// If the document's consumers commit, rates of records in the address become an edit of the document.
@@ -117,10 +110,8 @@ pub fn use_rates_as_edit(
     on_action: &Callback<DocumentAction>,
     on_setting: &Callback<Setting>,
 ) {
-    let rates = document
-        .workload()
-        .filter(|own| *own != options.workload)
-        .map(|_| options.workload);
+    let rates =
+        document.workload().filter(|own| *own != options.workload).map(|_| options.workload);
     use_effect_with(
         (rates, on_action.clone(), on_setting.clone()),
         |(rates, on_action, on_setting)| {
@@ -142,10 +133,7 @@ pub fn use_closing_form(
 ) {
     let (count, on_setting) = (document.actions().len(), on_setting.clone());
     let earlier = use_mut_ref(|| count);
-    let changes_brokers = document
-        .actions()
-        .last()
-        .is_some_and(|last| last.kind.changes_brokers());
+    let changes_brokers = document.actions().last().is_some_and(|last| last.kind.changes_brokers());
     use_effect_with(count, move |count| {
         if earlier.replace(*count) < *count && changes_brokers && editor == Some(Editor::Groups) {
             on_setting.emit(Setting::Editor(None));

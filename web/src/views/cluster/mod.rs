@@ -67,12 +67,7 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
 
 #[component]
 fn StoryAndStage(props: &ClusterViewProps) -> Html {
-    let ClusterViewProps {
-        document,
-        on_action,
-        on_navigate,
-        ..
-    } = props;
+    let ClusterViewProps { document, on_action, on_navigate, .. } = props;
     let options = ViewOptions::new(&props.options, document);
     let (selected, on_select) =
         use_selection(props.selection.clone(), options.editor, on_navigate.clone());
@@ -85,15 +80,11 @@ fn StoryAndStage(props: &ClusterViewProps) -> Html {
     });
     let (on_tab, on_drawer) = use_drawer(options.drawer, &on_setting);
     let primary = document.primary();
-    let flavor = selected
-        .flavor
-        .and_then(|flavor| document.run(flavor))
-        .unwrap_or(primary)
-        .flavor();
-    let on_change = use_callback(
-        (on_select.clone(), flavor),
-        |change, (on_select, flavor)| on_select.emit((*flavor, change)),
-    );
+    let flavor =
+        selected.flavor.and_then(|flavor| document.run(flavor)).unwrap_or(primary).flavor();
+    let on_change = use_callback((on_select.clone(), flavor), |change, (on_select, flavor)| {
+        on_select.emit((*flavor, change))
+    });
     let (previewed, previewer) = use_value(None::<Preview>);
     let preview = Option::as_ref(&previewed).and_then(|preview| preview.of(document));
     let on_find = filter.opener(&on_filter);
@@ -109,9 +100,7 @@ fn StoryAndStage(props: &ClusterViewProps) -> Html {
     });
     // On a narrow screen, the panel is below the cluster.
     use_effect_with((props.selection.clone(), options.editor), |_| {
-        dom::find(".cluster .panel-header")
-            .iter()
-            .for_each(dom::bring_into_view);
+        dom::find(".cluster .panel-header").iter().for_each(dom::bring_into_view);
     });
     use_closing_group_figure(options, props.selection.as_ref(), &on_setting);
     use_rates_as_edit(document, options, on_action, &on_setting);
@@ -129,13 +118,11 @@ fn StoryAndStage(props: &ClusterViewProps) -> Html {
         (*diagnosed).clone(),
     );
     // A route is drawn with the brokers, whatever the user chose before.
-    let on_explain = use_callback(
-        (on_change.clone(), on_setting.clone()),
-        |change, (on_change, on_setting)| {
+    let on_explain =
+        use_callback((on_change.clone(), on_setting.clone()), |change, (on_change, on_setting)| {
             on_setting.emit(Setting::Shown(None));
             on_change.emit(change);
-        },
-    );
+        });
     let (contrast, on_contrast) = use_value(None::<Same<Contrast>>);
     let contrast = (*contrast).clone().filter(|_| options.comparison.is_some());
     // Only a faulty variant has an example.

@@ -31,9 +31,7 @@ pub fn use_preview(preview: Option<Preview>) {
     let previewer = use_context::<Previewer>();
     use_effect_with((preview, previewer), |(preview, previewer)| {
         let previewer = previewer.clone().filter(|_| preview.is_some());
-        previewer
-            .iter()
-            .for_each(|previewer| previewer.emit(preview.clone()));
+        previewer.iter().for_each(|previewer| previewer.emit(preview.clone()));
         move || previewer.iter().for_each(|previewer| previewer.emit(None))
     });
 }

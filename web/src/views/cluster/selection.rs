@@ -65,11 +65,9 @@ impl SelectionChange {
             Self::Clear => Vec::new(),
             Self::Groups(groups) => groups,
             Self::Explain(id) => vec![id],
-            Self::Toggle(id) if current.contains(&id) => current
-                .iter()
-                .filter(|other| **other != id)
-                .cloned()
-                .collect(),
+            Self::Toggle(id) if current.contains(&id) => {
+                current.iter().filter(|other| **other != id).cloned().collect()
+            }
             Self::Toggle(id) => [current, &[id]].concat(),
         };
         groups.sort();
@@ -89,22 +87,17 @@ pub fn use_selection(
 ) -> (Selected, Callback<(Flavor, SelectionChange)>) {
     let several = use_state(|| Same::new(Vec::new()));
     let flavor = use_state_eq(|| None);
-    use_effect_with(
-        (single.is_some(), several.setter()),
-        |(is_single, several)| {
-            if *is_single {
-                several.set(Same::new(Vec::new()));
-            }
-        },
-    );
-    let groups = Same(use_memo(
-        (single.clone(), (*several).clone()),
-        |(single, several)| match single {
+    use_effect_with((single.is_some(), several.setter()), |(is_single, several)| {
+        if *is_single {
+            several.set(Same::new(Vec::new()));
+        }
+    });
+    let groups =
+        Same(use_memo((single.clone(), (*several).clone()), |(single, several)| match single {
             Some(Selection::Group(id)) => vec![id.clone()],
             Some(Selection::Broker(_)) => Vec::new(),
             None => several.to_vec(),
-        },
-    ));
+        }));
     let on_select = use_callback((groups.clone(), editor), {
         let flavor = flavor.setter();
         move |(system, change): (Flavor, SelectionChange), (current, editor)| {
@@ -123,14 +116,7 @@ pub fn use_selection(
         Some(Selection::Broker(id)) => Some(id),
         _ => None,
     };
-    (
-        Selected {
-            broker,
-            groups,
-            flavor: *flavor,
-        },
-        on_select,
-    )
+    (Selected { broker, groups, flavor: *flavor }, on_select)
 }
 
 #[derive(PartialEq, Properties)]
@@ -145,29 +131,20 @@ pub struct SelectedGroupsProps {
 /// Lists the selected groups and offers the actions that apply to all of them.
 #[component]
 pub fn SelectedGroups(props: &SelectedGroupsProps) -> Html {
-    let SelectedGroupsProps {
-        document,
-        groups,
-        on_action,
-        on_select,
-        ..
-    } = props;
+    let SelectedGroupsProps { document, groups, on_action, on_select, .. } = props;
     let run = document.run(props.flavor).unwrap_or(document.primary());
     let (scene, flavor) = (SameArc(run.scene().clone()), run.flavor());
     let shown = (scene, groups.clone());
-    let counts = use_memo(shown.clone(), |(scene, groups)| {
-        count_by_coordinator(flavor, scene, groups)
-    });
+    let counts =
+        use_memo(shown.clone(), |(scene, groups)| count_by_coordinator(flavor, scene, groups));
     let cells = use_callback(shown, move |row: usize, (scene, groups)| {
         let id = &groups[row];
         html! { <><td>{ ui::name(id) }</td><td>{ coordinator_name(flavor, coordinator(scene, id)) }</td></> }
     });
-    let onselect = use_callback(
-        (groups.clone(), on_select.clone()),
-        |row: usize, (groups, on_select)| {
+    let onselect =
+        use_callback((groups.clone(), on_select.clone()), |row: usize, (groups, on_select)| {
             on_select.emit(SelectionChange::group(&groups[row]));
-        },
-    );
+        });
     let delete = {
         let (groups, on_action, on_select) = (groups.clone(), on_action.clone(), on_select.clone());
         move |_| {
@@ -175,9 +152,7 @@ pub fn SelectedGroups(props: &SelectedGroupsProps) -> Html {
             on_select.emit(SelectionChange::Clear);
         }
     };
-    let title = say(keys::CLUSTER_GROUP_COUNT)
-        .count("count", groups.len())
-        .text();
+    let title = say(keys::CLUSTER_GROUP_COUNT).count("count", groups.len()).text();
     html! {
         <Panel title={title.clone()} class="cluster-selected" on_close={on_select.reform(|()| SelectionChange::Clear)}>
             <div class="row">
@@ -213,12 +188,6 @@ fn count_by_coordinator(flavor: Flavor, scene: &Scene, groups: &[Arc<str>]) -> V
 }
 
 const COLUMNS: &[Column] = &[
-    Column {
-        name: keys::CLUSTER_COLUMN_GROUP,
-        class: "",
-    },
-    Column {
-        name: keys::CLUSTER_COLUMN_COORDINATOR,
-        class: "cluster-column-narrow",
-    },
+    Column { name: keys::CLUSTER_COLUMN_GROUP, class: "" },
+    Column { name: keys::CLUSTER_COLUMN_COORDINATOR, class: "cluster-column-narrow" },
 ];

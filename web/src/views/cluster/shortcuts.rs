@@ -32,13 +32,7 @@ pub struct Shortcuts {
 #[hook]
 pub fn use_shortcuts(view: Shortcuts) {
     use_commands(keys::SHELL_CLUSTER, move || {
-        [
-            view.navigation(),
-            view.brokers(),
-            view.display(),
-            view.kaas(),
-        ]
-        .concat()
+        [view.navigation(), view.brokers(), view.display(), view.kaas()].concat()
     });
 }
 
@@ -68,12 +62,9 @@ impl Shortcuts {
 
     fn brokers(&self) -> Vec<Command> {
         let mut commands = vec![
-            self.on_current_broker(keys::CLUSTER_KEY_KILL, Edit::Kill)
-                .keys(&["X"]),
-            self.on_current_broker(keys::CLUSTER_KEY_DRAIN, Edit::Drain)
-                .keys(&["D"]),
-            self.on_current_broker(keys::CLUSTER_KEY_START, Edit::Start)
-                .keys(&["A"]),
+            self.on_current_broker(keys::CLUSTER_KEY_KILL, Edit::Kill).keys(&["X"]),
+            self.on_current_broker(keys::CLUSTER_KEY_DRAIN, Edit::Drain).keys(&["D"]),
+            self.on_current_broker(keys::CLUSTER_KEY_START, Edit::Start).keys(&["A"]),
             self.edit(t(keys::CLUSTER_KEY_ADD_BROKER), Edit::AddBroker(None)),
             self.edit(t(keys::CLUSTER_ROLLING_RESTART), Edit::RollingRestart),
         ];
@@ -96,10 +87,7 @@ impl Shortcuts {
     fn on_current_broker(&self, label: Key, edit: fn(Arc<str>) -> Edit) -> Command {
         let focused = dom::find("[data-broker]:focus-within")
             .and_then(|card| card.get_attribute("data-broker"));
-        match focused
-            .map(Arc::from)
-            .or_else(|| self.selected.broker.clone())
-        {
+        match focused.map(Arc::from).or_else(|| self.selected.broker.clone()) {
             Some(id) => self.edit(t(label), edit(id)),
             None => Command::hint(t(label), &[]),
         }
@@ -108,29 +96,20 @@ impl Shortcuts {
     fn display(&self) -> Vec<Command> {
         let show_as = |name| say(keys::CLUSTER_KEY_DENSITY).arg("name", t(name)).text();
         let densities =
-            DENSITIES
-                .into_iter()
-                .zip([&["1"], &["2"], &["3"]])
-                .map(|((density, name), key)| {
-                    let run = match density_limit(&self.document, density) {
-                        Some(reason) => Callback::from(move |()| notice::error(reason.clone())),
-                        None => show_density(&self.on_setting, density),
-                    };
-                    Command::new(show_as(name), run).keys(key)
-                });
+            DENSITIES.into_iter().zip([&["1"], &["2"], &["3"]]).map(|((density, name), key)| {
+                let run = match density_limit(&self.document, density) {
+                    Some(reason) => Callback::from(move |()| notice::error(reason.clone())),
+                    None => show_density(&self.on_setting, density),
+                };
+                Command::new(show_as(name), run).keys(key)
+            });
         let others = [
-            self.setting(
-                show_as(keys::CLUSTER_TABLE),
-                Setting::Table(!self.options.table),
-            )
-            .keys(&["G"]),
+            self.setting(show_as(keys::CLUSTER_TABLE), Setting::Table(!self.options.table))
+                .keys(&["G"]),
             self.toggle(Criterion::Moved).keys(&["M"]),
             self.toggle(Criterion::OffHash).keys(&["H"]),
             self.toggle(Criterion::Stale).keys(&["O"]),
-            self.setting(
-                t(keys::CLUSTER_SHOW_MEMORY),
-                Setting::Memory(!self.options.memory),
-            ),
+            self.setting(t(keys::CLUSTER_SHOW_MEMORY), Setting::Memory(!self.options.memory)),
             self.editor(keys::CLUSTER_KEY_ADD_GROUPS, Editor::Groups),
             self.editor(keys::CLUSTER_EDIT_BROKERS, Editor::Brokers),
             self.editor(keys::CLUSTER_EDIT_TOPICS, Editor::Topics),
@@ -143,13 +122,9 @@ impl Shortcuts {
             return Vec::new();
         }
         let mut commands = vec![
-            self.editor(keys::CLUSTER_KEY_ASSIGNMENT, Editor::Assignment)
-                .keys(&["J", "F8"]),
+            self.editor(keys::CLUSTER_KEY_ASSIGNMENT, Editor::Assignment).keys(&["J", "F8"]),
             self.editor(keys::CLUSTER_EDIT_RULES, Editor::Rules),
-            self.edit(
-                t(keys::CLUSTER_MANUAL),
-                Edit::SetManual(!self.document.is_manual()),
-            ),
+            self.edit(t(keys::CLUSTER_MANUAL), Edit::SetManual(!self.document.is_manual())),
         ];
         commands.extend(MANUAL_STEPS.map(|(edit, label, _)| self.edit(t(label), edit)));
         commands
@@ -157,9 +132,7 @@ impl Shortcuts {
 
     fn toggle(&self, criterion: Criterion) -> Command {
         let toggled = self.filter.toggled(criterion);
-        let label = say(keys::CLUSTER_KEY_FILTER)
-            .arg("name", t(criterion.label()))
-            .text();
+        let label = say(keys::CLUSTER_KEY_FILTER).arg("name", t(criterion.label())).text();
         Command::new(label, self.on_filter.reform(move |()| toggled.clone()))
     }
 

@@ -19,11 +19,7 @@ pub fn side_panel(
     flavor: Flavor,
     on_change: &Callback<SelectionChange>,
 ) -> Option<Html> {
-    let ClusterViewProps {
-        on_action,
-        on_navigate,
-        ..
-    } = props;
+    let ClusterViewProps { on_action, on_navigate, .. } = props;
     let document = props.document.clone();
     let on_select = on_navigate.reform(move |selection: Option<Selection>| match selection {
         None if options.group_figure => Setting::Details(false).into(),

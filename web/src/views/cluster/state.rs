@@ -45,10 +45,7 @@ impl ViewOptions {
         let scene = document.primary().scene();
         let own = document.workload().unwrap_or_default();
         let rate = |name, default| {
-            options
-                .parse(name)
-                .filter(|rate| *rate <= Workload::RATE_MAX)
-                .unwrap_or(default)
+            options.parse(name).filter(|rate| *rate <= Workload::RATE_MAX).unwrap_or(default)
         };
         Self {
             group_figure: options.get("figure") == Some("group"),
@@ -65,17 +62,13 @@ impl ViewOptions {
                 .has("records")
                 .then_some(Shown::Time)
                 .filter(|_| options.has("figure"))),
-            takeover: options
-                .parse("takeover")
-                .filter(|ms| TAKEOVERS_MS.contains(ms)),
+            takeover: options.parse("takeover").filter(|ms| TAKEOVERS_MS.contains(ms)),
             editor: variant(options, "panel"),
             version: options.parse("version"),
             drawer: options.get("drawer").and_then(DrawerTab::parse),
             density: Density::of(scene.groups.len(), variant(options, "density")),
             table: options.get("layout") == Some("table"),
-            memory: options
-                .get("memory")
-                .map_or(document.is_manual(), |value| value == "1"),
+            memory: options.get("memory").map_or(document.is_manual(), |value| value == "1"),
         }
     }
 }
@@ -120,10 +113,7 @@ impl From<Setting> for Navigation {
 }
 
 fn variant<T: DeserializeOwned>(options: &Options, name: &str) -> Option<T> {
-    T::deserialize(value::StrDeserializer::<value::Error>::new(
-        options.get(name)?,
-    ))
-    .ok()
+    T::deserialize(value::StrDeserializer::<value::Error>::new(options.get(name)?)).ok()
 }
 
 fn variant_name(variant: impl Serialize) -> Option<String> {

@@ -37,29 +37,20 @@ pub struct ToolbarProps {
 
 #[component]
 pub fn Toolbar(props: &ToolbarProps) -> Html {
-    let ToolbarProps {
-        document,
-        on_action,
-        ..
-    } = props;
+    let ToolbarProps { document, on_action, .. } = props;
     let kaas = document.run(Flavor::Kaas);
     let names = vec![
         version::name(document.design().version),
         Flavor::Kafka.name().to_owned(),
         t(keys::CLUSTER_BOTH),
     ];
-    let selected = SYSTEMS
-        .iter()
-        .position(|systems| *systems == document.systems())
-        .unwrap_or_default();
+    let selected =
+        SYSTEMS.iter().position(|systems| *systems == document.systems()).unwrap_or_default();
     let needs_groups = document.primary().scene().groups.is_empty()
         && props.options.editor.is_none()
         && !document.is_live();
-    let state = if props.group.is_some() {
-        keys::CLUSTER_COLUMN_CONSUMERS
-    } else {
-        keys::EDITOR_BROKERS
-    };
+    let state =
+        if props.group.is_some() { keys::CLUSTER_COLUMN_CONSUMERS } else { keys::EDITOR_BROKERS };
     let on_setting = props.on_setting.clone();
     let restart = on_action.reform(move |_| {
         on_setting.emit(Setting::Shown(None));
@@ -109,20 +100,13 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
 
 fn editor_button(props: &ToolbarProps, editor: Editor, label: String, is_primary: bool) -> Html {
     let is_open = props.options.editor == Some(editor);
-    let onclick = props
-        .on_setting
-        .reform(move |_| Setting::Editor((!is_open).then_some(editor)));
+    let onclick = props.on_setting.reform(move |_| Setting::Editor((!is_open).then_some(editor)));
     html! { <button type="button" class={classes!("btn", is_primary.then_some("primary"))} aria-pressed={is_open.to_string()} {onclick}>{ label }</button> }
 }
 
 #[component]
 fn ViewMenu(props: &ToolbarProps) -> Html {
-    let ToolbarProps {
-        document,
-        options,
-        on_setting,
-        ..
-    } = props;
+    let ToolbarProps { document, options, on_setting, .. } = props;
     let set = |setting: Setting| on_setting.reform(move |()| setting);
     let open = |editor| set(Setting::Editor(Some(editor)));
     let lacks_kaas = document.run(Flavor::Kaas).is_none();
@@ -157,15 +141,9 @@ fn ViewMenu(props: &ToolbarProps) -> Html {
 
 /// Why the density is unavailable, if the document has too many groups for it.
 pub fn density_limit(document: &Document, density: Density) -> Option<String> {
-    let (count, limit) = (
-        document.primary().scene().groups.len(),
-        density.max_groups(),
-    );
+    let (count, limit) = (document.primary().scene().groups.len(), density.max_groups());
     (count > limit).then(|| {
-        say(keys::CLUSTER_DENSITY_LIMIT)
-            .count("limit", limit)
-            .count("count", count)
-            .text()
+        say(keys::CLUSTER_DENSITY_LIMIT).count("limit", limit).count("count", count).text()
     })
 }
 
@@ -179,27 +157,15 @@ pub fn show_density(on_setting: &Callback<Setting>, density: Density) -> Callbac
 
 /// The buttons of manual mode, with the next useful one highlighted.
 fn manual_steps(scene: &Scene, on_action: &Callback<DocumentAction>) -> Html {
-    let next = if scene
-        .brokers
-        .iter()
-        .any(|broker| super::stage::is_behind(scene, broker))
-    {
+    let next = if scene.brokers.iter().any(|broker| super::stage::is_behind(scene, broker)) {
         Some(Edit::Read(None))
-    } else if scene
-        .brokers
-        .iter()
-        .any(|broker| broker.listed != Some(broker.health))
-    {
+    } else if scene.brokers.iter().any(|broker| broker.listed != Some(broker.health)) {
         Some(Edit::Recompute)
     } else {
         (scene.stale_copies > 0).then_some(Edit::Sweep)
     };
     let button = |(edit, label, hint): (Edit, Key, Key)| {
-        let class = classes!(
-            "btn",
-            "small",
-            (next.as_ref() == Some(&edit)).then_some("primary")
-        );
+        let class = classes!("btn", "small", (next.as_ref() == Some(&edit)).then_some("primary"));
         html! { <button type="button" {class} title={t(hint)} onclick={on_action.reform(move |_| edit.clone().into())}>{ t(label) }</button> }
     };
     html! {
@@ -247,15 +213,7 @@ pub const DENSITIES: [(Density, Key); 3] = [
 
 /// Each step's edit, label and description.
 pub const MANUAL_STEPS: [(Edit, Key, Key); 3] = [
-    (
-        Edit::Recompute,
-        keys::CLUSTER_RECOMPUTE,
-        keys::CLUSTER_RECOMPUTE_HINT,
-    ),
-    (
-        Edit::Read(None),
-        keys::CLUSTER_READ,
-        keys::CLUSTER_READ_HINT,
-    ),
+    (Edit::Recompute, keys::CLUSTER_RECOMPUTE, keys::CLUSTER_RECOMPUTE_HINT),
+    (Edit::Read(None), keys::CLUSTER_READ, keys::CLUSTER_READ_HINT),
     (Edit::Sweep, keys::CLUSTER_SWEEP, keys::CLUSTER_SWEEP_HINT),
 ];

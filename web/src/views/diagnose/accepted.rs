@@ -111,9 +111,7 @@ pub fn IgnoreList(ListProps { accepted }: &ListProps) -> Html {
     let error = Ignore::parse([&text]).err();
     // An entry that is still being typed stays when an earlier change takes effect.
     let stored = error.is_none().then(|| draft.setter());
-    use_effect_with(accepted.clone(), move |_| {
-        stored.iter().for_each(|draft| draft.set(None))
-    });
+    use_effect_with(accepted.clone(), move |_| stored.iter().for_each(|draft| draft.set(None)));
     let (set_draft, on_change) = (draft.setter(), accepted.on_change.clone());
     let oninput = move |event: InputEvent| {
         let text = dom::value(&event);
@@ -143,18 +141,8 @@ pub fn IgnoreList(ListProps { accepted }: &ListProps) -> Html {
 pub fn key(finding: &Problem) -> String {
     let names = finding.stored_names();
     let path = finding.path.as_deref().unwrap_or_default();
-    let path = if names.is_none() {
-        path.to_owned()
-    } else {
-        without_indexes(path)
-    };
-    [
-        finding.code(),
-        &finding.file,
-        &path,
-        &names.unwrap_or_default(),
-    ]
-    .join("\n")
+    let path = if names.is_none() { path.to_owned() } else { without_indexes(path) };
+    [finding.code(), &finding.file, &path, &names.unwrap_or_default()].join("\n")
 }
 
 /// `$.consumerGroups[3].broker` as `$.consumerGroups[].broker`.

@@ -47,12 +47,7 @@ pub fn OneCopy(CopyProps { copy, view }: &CopyProps) -> Html {
             let is_backup = examined.found.is_backed_up_by(&opened.volume);
             ("snapshot", keys::DIAGNOSE_SNAPSHOT, link, is_backup)
         }
-        Source::Tables(_) => (
-            "input",
-            keys::TABLES_INPUT,
-            Some(keys::TABLES_ADD_LINK),
-            false,
-        ),
+        Source::Tables(_) => ("input", keys::TABLES_INPUT, Some(keys::TABLES_ADD_LINK), false),
     };
     let tabs = [None, Some("groups"), Some(files)];
     let tab = tabs.iter().position(|name| *name == options.get("tab"));
@@ -65,11 +60,7 @@ pub fn OneCopy(CopyProps { copy, view }: &CopyProps) -> Html {
         Source::Tables(opened) => {
             let has_brokers = !opened.report.brokers.is_empty();
             let group = html! { <DescribedGroup {opened} selected={selected.or(examined.overview.worst_group()).map(|at| source.group_id(at).to_owned())} /> };
-            if has_brokers {
-                (brokers, Some(group))
-            } else {
-                (group, None)
-            }
+            if has_brokers { (brokers, Some(group)) } else { (group, None) }
         }
     };
     let panel = match (tab, source.clone()) {
@@ -109,11 +100,7 @@ pub fn OneCopy(CopyProps { copy, view }: &CopyProps) -> Html {
         </Tabs>
     };
     let figure = html! { <>{ pair::offer(copy, &view.opener) }{ mechanism(&examined.overview.blockages) }{ figure }</> };
-    let additions = Additions {
-        figure,
-        link,
-        controls: Some(&backup),
-    };
+    let additions = Additions { figure, link, controls: Some(&backup) };
     html! {
         <div class="report diagnose">
             { report(actions, answer(found, "h1", additions), details) }

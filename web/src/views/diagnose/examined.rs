@@ -47,13 +47,12 @@ impl Source {
 
     pub fn group_index(&self, id: &str) -> Option<usize> {
         match self {
-            Self::Volume(_, diagnosis) => diagnosis
-                .groups
-                .binary_search_by_key(&id, |row| row.report.group_id.as_str()),
-            Self::Tables(opened) => opened
-                .report
-                .groups
-                .binary_search_by_key(&id, |row| row.group_id.as_str()),
+            Self::Volume(_, diagnosis) => {
+                diagnosis.groups.binary_search_by_key(&id, |row| row.report.group_id.as_str())
+            }
+            Self::Tables(opened) => {
+                opened.report.groups.binary_search_by_key(&id, |row| row.group_id.as_str())
+            }
         }
         .ok()
     }
@@ -81,9 +80,7 @@ pub struct Examined {
 pub fn use_examined(source: &Source) -> Same<Examined> {
     let is_large = source.group_count() >= LARGE_GROUP_COUNT;
     let list = use_accepted(source.clone(), source.findings(), is_large);
-    Same(use_memo(list, |list| {
-        Examined::new(source.clone(), list.clone())
-    }))
+    Same(use_memo(list, |list| Examined::new(source.clone(), list.clone())))
 }
 
 impl Examined {
@@ -92,20 +89,15 @@ impl Examined {
         let (mut accepted, mut changed) = (Vec::new(), None);
         let (mut found, overview, extras) = match &source {
             Source::Volume(opened, diagnosis) => {
-                let kept = diagnosis
-                    .judged
-                    .take()
-                    .filter(|kept| kept.entries == ignore.texts());
+                let kept = diagnosis.judged.take().filter(|kept| kept.entries == ignore.texts());
                 let judged = kept.unwrap_or_else(|| judge(opened, diagnosis, &list));
                 diagnosis.judged.replace(Some(judged.clone()));
                 accepted = judged.accepted;
                 (judged.found, judged.overview, &opened.extras)
             }
-            Source::Tables(opened) if ignore.is_empty() => (
-                opened.answer.clone(),
-                opened.overview.clone(),
-                &opened.extras,
-            ),
+            Source::Tables(opened) if ignore.is_empty() => {
+                (opened.answer.clone(), opened.overview.clone(), &opened.extras)
+            }
             Source::Tables(opened) => {
                 let analysis = Analysis::of_copy(&opened.tables, &opened.extras, ignore);
                 let (mut found, overview) =
@@ -120,14 +112,7 @@ impl Examined {
             }
         };
         found.answer.target = Target::new(&[extras], Vec::new(), ignore.texts());
-        Self {
-            source,
-            list,
-            found,
-            overview,
-            accepted,
-            changed,
-        }
+        Self { source, list, found, overview, accepted, changed }
     }
 
     pub fn findings(&self) -> &[Problem] {
@@ -157,10 +142,5 @@ fn judge(opened: &OpenedVolume, diagnosis: &Diagnosis, list: &Accepted) -> Judge
         found = report.draft(volume, None).finish();
         found.answer = ignore.noted(found.answer);
     }
-    Judged {
-        entries: ignore.texts(),
-        found,
-        overview: Same::new(overview),
-        accepted,
-    }
+    Judged { entries: ignore.texts(), found, overview: Same::new(overview), accepted }
 }

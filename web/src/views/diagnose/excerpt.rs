@@ -117,24 +117,14 @@ mod tests {
 
     fn excerpt(text: &str, start: (u32, u32), mark: (u32, u32)) -> String {
         let [start, mark] = [start, mark].map(|(line, column)| Some(Pos { line, column }));
-        let Excerpt {
-            before,
-            marked,
-            after,
-        } = Excerpt::new(text, start, mark);
+        let Excerpt { before, marked, after } = Excerpt::new(text, start, mark);
         format!("{before}«{marked}»{after}")
     }
 
     #[test]
     fn cuts_out_the_entry_and_marks_the_value() {
-        assert_eq!(
-            excerpt(r#"[{"é":1},{"b":[2]},3]"#, (1, 10), (1, 15)),
-            r#"{"b":«[2]»}"#
-        );
-        assert_eq!(
-            excerpt("{\n\"a\": 1,\n\"b\": 2}", (2, 1), (2, 1)),
-            r#"«"a"»: 1"#
-        );
+        assert_eq!(excerpt(r#"[{"é":1},{"b":[2]},3]"#, (1, 10), (1, 15)), r#"{"b":«[2]»}"#);
+        assert_eq!(excerpt("{\n\"a\": 1,\n\"b\": 2}", (2, 1), (2, 1)), r#"«"a"»: 1"#);
     }
 
     #[test]
@@ -155,10 +145,7 @@ mod tests {
         let mut checked = Vec::new();
         for finding in &volume.diagnosis.findings {
             if let [group] = finding.groups.as_slice()
-                && finding
-                    .path
-                    .as_ref()
-                    .is_some_and(|path| path.starts_with("$.consumerGroups["))
+                && finding.path.as_ref().is_some_and(|path| path.starts_with("$.consumerGroups["))
             {
                 let excerpt = Excerpt::new(
                     volume.text(&finding.file).unwrap(),

@@ -29,11 +29,7 @@ pub fn actions(examined: &Same<Examined>) -> Html {
             task.begin(keys::SHARE_EXPORTING);
             let findings = examined.source.findings();
             let (name, mime, text) = match format {
-                Format::Json => (
-                    "findings.json",
-                    "application/json",
-                    json(findings, task).await?,
-                ),
+                Format::Json => ("findings.json", "application/json", json(findings, task).await?),
                 Format::Csv => ("findings.csv", "text/csv", csv(findings, task).await?),
                 Format::Markdown => (
                     "findings.md",
@@ -55,9 +51,8 @@ pub fn actions(examined: &Same<Examined>) -> Html {
     html! { <><CopyMarkdown write={move |()| ticket(&copied)} />{ menu }</> }
 }
 
-const COLUMNS: [&str; 10] = [
-    "severity", "code", "file", "path", "line", "column", "group", "message", "advice", "groups",
-];
+const COLUMNS: [&str; 10] =
+    ["severity", "code", "file", "path", "line", "column", "group", "message", "advice", "groups"];
 
 /// A finding with the fields of [`COLUMNS`].
 fn fields(finding: &Problem) -> Value {
@@ -115,14 +110,10 @@ async fn markdown(
 
 /// The answer, and a line for each effect.
 fn ticket(examined: &Examined) -> String {
-    let lines = examined
-        .overview
-        .lines
-        .iter()
-        .map(|line| match line.names.as_str() {
-            "" => tell(&line.title),
-            names => format!("{}: {names}", tell(&line.title)),
-        });
+    let lines = examined.overview.lines.iter().map(|line| match line.names.as_str() {
+        "" => tell(&line.title),
+        names => format!("{}: {names}", tell(&line.title)),
+    });
     examined.found.answer.markdown(2, locale())
         + "\n"
         + &orrery_model::base::markdown::text([orrery_model::base::doc::Block::items(lines)], 2)
@@ -137,10 +128,8 @@ mod tests {
 
     #[test]
     fn group_ids_stay_text_in_every_format() {
-        let volume = Volume::read(vec![File::new(
-            "__consumer_offsets/=1+`a`,\"b\".json",
-            "{\"t/0\":5}",
-        )]);
+        let volume =
+            Volume::read(vec![File::new("__consumer_offsets/=1+`a`,\"b\".json", "{\"t/0\":5}")]);
         let [json, csv, markdown] = progress::block_on(async |task| {
             let found =
                 Diagnosis::of(&volume, &Default::default(), Default::default(), task).await?;
@@ -152,16 +141,9 @@ mod tests {
         })
         .unwrap();
         let findings: Vec<Value> = serde_json::from_str(&json).unwrap();
-        assert!(
-            findings
-                .iter()
-                .any(|finding| finding["group"] == "=1+`a`,\"b\"")
-        );
+        assert!(findings.iter().any(|finding| finding["group"] == "=1+`a`,\"b\""));
         assert!(csv.contains(",\"'=1+`a`,\"\"b\"\"\","), "{csv}");
-        assert!(
-            markdown.contains(r#"\_\_consumer\_offsets/=1+\`a\`,"b".json:1:"#),
-            "{markdown}"
-        );
+        assert!(markdown.contains(r#"\_\_consumer\_offsets/=1+\`a\`,"b".json:1:"#), "{markdown}");
         assert!(markdown.contains("=1+\\`a\\`"), "{markdown}");
     }
 }

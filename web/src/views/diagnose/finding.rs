@@ -32,12 +32,7 @@ pub fn severity_icon(severity: Severity) -> Html {
 pub fn location(finding: &Problem) -> String {
     let position = finding.at.map(|at| format!(":{}:{}", at.line, at.column));
     let path = finding.path.as_ref().map(|path| format!(" {path}"));
-    [
-        finding.file.clone(),
-        position.unwrap_or_default(),
-        path.unwrap_or_default(),
-    ]
-    .concat()
+    [finding.file.clone(), position.unwrap_or_default(), path.unwrap_or_default()].concat()
 }
 
 pub fn summary(finding: &Problem) -> Html {

@@ -48,12 +48,7 @@ pub fn Findings(props: &FindingsProps) -> Html {
         dom::focus(".diagnose .tabs-panel");
         set_option("finding", None)
     });
-    let list = List {
-        props,
-        expanded,
-        limits,
-        on_accept,
-    };
+    let list = List { props, expanded, limits, on_accept };
     // A line opens for its expanded finding, and stays open until the user closes it.
     let opened = use_mut_ref(BTreeSet::new);
     let lines = examined.overview.lines.iter().zip(sections.iter());
@@ -118,10 +113,7 @@ impl List<'_> {
         let code = self.props.examined.findings()[indexes[0]].kind.name;
         let limit = self.limits.get(code).copied().unwrap_or(FIRST_PAGE);
         let (first, rest) = indexes.split_at(limit.min(indexes.len()));
-        let shown = first
-            .iter()
-            .copied()
-            .chain(self.expanded.filter(|index| rest.contains(index)));
+        let shown = first.iter().copied().chain(self.expanded.filter(|index| rest.contains(index)));
         let mut items: Vec<Html> = shown.map(|index| self.item(index)).collect();
         if items.len() < indexes.len() {
             let limits = self.limits.clone();
@@ -130,9 +122,8 @@ impl List<'_> {
                 raised.insert(code, limit + NEXT_PAGE);
                 limits.set(raised);
             };
-            let label = say(keys::DIAGNOSE_SHOW_MORE)
-                .count("count", indexes.len() - items.len())
-                .text();
+            let label =
+                say(keys::DIAGNOSE_SHOW_MORE).count("count", indexes.len() - items.len()).text();
             items.push(html! { <li key={code} class="diagnose-more"><button type="button" class="link" {onclick}>{ label }</button></li> });
         }
         items
@@ -142,11 +133,7 @@ impl List<'_> {
         let (examined, on_navigate) = (&self.props.examined, &self.props.on_navigate);
         let found = &examined.findings()[index];
         let is_expanded = self.expanded == Some(index);
-        let next = if is_expanded {
-            "none".to_owned()
-        } else {
-            index.to_string()
-        };
+        let next = if is_expanded { "none".to_owned() } else { index.to_string() };
         html! {
             <li key={index} class="diagnose-finding">
                 <button type="button" aria-expanded={is_expanded.to_string()} onclick={on_navigate.reform(move |_| set_option("finding", Some(&next)))}>
@@ -205,9 +192,7 @@ fn use_stepping(
         move |_| {
             if by_key.take() {
                 dom::focus(".diagnose-finding > [aria-expanded=true]");
-                dom::find(".diagnose-details")
-                    .iter()
-                    .for_each(dom::bring_into_view);
+                dom::find(".diagnose-details").iter().for_each(dom::bring_into_view);
             }
         }
     });
@@ -226,11 +211,7 @@ fn use_stepping(
         vec![
             step(
                 keys::DIAGNOSE_NEXT,
-                listed(&sections)
-                    .rev()
-                    .take_while(is_other)
-                    .last()
-                    .or(expanded),
+                listed(&sections).rev().take_while(is_other).last().or(expanded),
             )
             .keys(&["N"]),
             step(
@@ -257,12 +238,8 @@ struct ResolvedProps {
 #[component]
 fn Resolved(ResolvedProps { before, now }: &ResolvedProps) -> Html {
     let is_problem = |finding: &&Problem| finding.kind.severity != Severity::Info;
-    let remaining: BTreeSet<String> = now
-        .findings
-        .iter()
-        .filter(is_problem)
-        .map(accepted::key)
-        .collect();
+    let remaining: BTreeSet<String> =
+        now.findings.iter().filter(is_problem).map(accepted::key).collect();
     let resolved: Vec<&Problem> = before
         .findings
         .iter()

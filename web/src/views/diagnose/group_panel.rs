@@ -25,13 +25,7 @@ pub struct GroupPanelProps {
 }
 
 #[component]
-pub fn GroupPanel(
-    GroupPanelProps {
-        examined,
-        group,
-        on_navigate,
-    }: &GroupPanelProps,
-) -> Html {
+pub fn GroupPanel(GroupPanelProps { examined, group, on_navigate }: &GroupPanelProps) -> Html {
     let id = examined.source.group_id(*group).to_owned();
     let findings = examined.open().filter(|one| one.groups.contains(&id));
     let on_close = on_navigate.reform(|()| Navigation::Select(None));

@@ -30,13 +30,7 @@ pub struct GroupsProps {
 }
 
 #[component]
-pub fn Groups(
-    GroupsProps {
-        source,
-        selected,
-        on_navigate,
-    }: &GroupsProps,
-) -> Html {
+pub fn Groups(GroupsProps { source, selected, on_navigate }: &GroupsProps) -> Html {
     let filter = use_state_eq(|| 0);
     let search = use_state_eq(String::new);
     let (columns, first) = match source {
@@ -73,13 +67,11 @@ pub fn Groups(
         Source::Volume(_, diagnosis) => cells(&diagnosis.groups[rows[row]]),
         Source::Tables(opened) => lists::cells(&opened.report.groups[rows[row]]),
     });
-    let onselect = use_callback(
-        (table, on_navigate.clone()),
-        |row: usize, ((source, rows), on_navigate)| {
+    let onselect =
+        use_callback((table, on_navigate.clone()), |row: usize, ((source, rows), on_navigate)| {
             let id = rows.get(row).map(|index| source.group_id(*index));
             on_navigate.emit(Navigation::Select(id.map(|id| Selection::Group(id.into()))));
-        },
-    );
+        });
     use_commands(keys::DIAGNOSE_GROUPS, || {
         vec![
             Command::new(
@@ -118,23 +110,15 @@ fn visible_rows(
     let matches = |group: &GroupReport| {
         filter(group) && (search.is_empty() || group.group_id.to_lowercase().contains(search))
     };
-    let indexes = (0..groups.len())
-        .filter(|index| matches(&groups[*index].report))
-        .collect();
-    ordered(indexes, descending, |left, right| {
-        compare(column, &groups[left], &groups[right])
-    })
+    let indexes = (0..groups.len()).filter(|index| matches(&groups[*index].report)).collect();
+    ordered(indexes, descending, |left, right| compare(column, &groups[left], &groups[right]))
 }
 
 /// Ascending order puts the problems of a column first.
 fn compare(column: usize, left: &GroupRow, right: &GroupRow) -> Ordering {
     let (a, b) = (&left.report, &right.report);
-    let offsets = |group: &GroupReport| {
-        group
-            .file
-            .as_ref()
-            .map(|file| (file.loads, file.reachable_offsets))
-    };
+    let offsets =
+        |group: &GroupReport| group.file.as_ref().map(|file| (file.loads, file.reachable_offsets));
     match column {
         0 => a.group_id.cmp(&b.group_id),
         1 => (a.served, &a.coordinator).cmp(&(b.served, &b.coordinator)),
@@ -192,9 +176,7 @@ const FILTERS: [(Key, Filter); 6] = [
     (keys::DIAGNOSE_BY_HASH, |group| group.tier == Tier::Hash),
     (keys::CLUSTER_NO_COORDINATOR, |group| !group.served),
     (keys::DIAGNOSE_DIFFERS, differs_from_hash),
-    (keys::DIAGNOSE_UNREADABLE, |group| {
-        group.file.as_ref().is_some_and(|file| !file.loads)
-    }),
+    (keys::DIAGNOSE_UNREADABLE, |group| group.file.as_ref().is_some_and(|file| !file.loads)),
 ];
 
 const COLUMNS: &[Column] = &[
@@ -234,9 +216,7 @@ mod tests {
         .groups;
         let ids = |filter: usize, search, sort| {
             let rows = visible_rows(&groups, FILTERS[filter].1, search, sort).into_iter();
-            rows.map(|index| groups[index].report.group_id.as_str())
-                .collect::<Vec<_>>()
-                .join(" ")
+            rows.map(|index| groups[index].report.group_id.as_str()).collect::<Vec<_>>().join(" ")
         };
         assert_eq!(
             [0, 1, 2, 3, 4, 5, 6].map(|column| ids(0, "", (column, false))),

@@ -60,23 +60,20 @@ fn use_source(copy: &OpenedCopy, options: &Options) -> Source {
     };
     let custom = use_state(|| None);
     let is_custom = options != AnalysisOptions::default();
-    use_effect_with(
-        (volume.filter(|_| is_custom), options, custom.setter()),
-        |dependencies| {
-            let (volume, mut options, custom) = dependencies.clone();
-            let task = volume.map(|volume| {
-                options.now = options.now.or(volume.extras.time);
-                progress::spawn(async move |task| {
-                    task.begin(keys::OPEN_ANALYSING);
-                    custom.set(Some(Same::new(
-                        Diagnosis::of(&volume.volume, &volume.extras, options, task).await?,
-                    )));
-                    Ok(())
-                })
-            });
-            move || task.iter().for_each(|task| task.cancel())
-        },
-    );
+    use_effect_with((volume.filter(|_| is_custom), options, custom.setter()), |dependencies| {
+        let (volume, mut options, custom) = dependencies.clone();
+        let task = volume.map(|volume| {
+            options.now = options.now.or(volume.extras.time);
+            progress::spawn(async move |task| {
+                task.begin(keys::OPEN_ANALYSING);
+                custom.set(Some(Same::new(
+                    Diagnosis::of(&volume.volume, &volume.extras, options, task).await?,
+                )));
+                Ok(())
+            })
+        });
+        move || task.iter().for_each(|task| task.cancel())
+    });
     match copy {
         OpenedCopy::Volume(volume) => {
             let custom = Option::as_ref(&custom).filter(|_| is_custom);

@@ -27,23 +27,18 @@ pub fn PasteBox(props: &PasteBoxProps) -> Html {
         true => (pick_further_files, pick_further_folder),
         false => (pick_files, pick_folder),
     };
-    let onpaste = use_callback(
-        dependencies.clone(),
-        |event: Event, (area, opener, adds)| {
-            if text_of(area).is_none() {
-                event.prevent_default();
-                open_pasted(&event, opener, *adds);
-            }
-        },
-    );
-    let submit = use_callback(
-        dependencies,
-        |_: MouseEvent, (area, opener, adds)| match text_of(area) {
+    let onpaste = use_callback(dependencies.clone(), |event: Event, (area, opener, adds)| {
+        if text_of(area).is_none() {
+            event.prevent_default();
+            open_pasted(&event, opener, *adds);
+        }
+    });
+    let submit =
+        use_callback(dependencies, |_: MouseEvent, (area, opener, adds)| match text_of(area) {
             Some(text) if *adds => opener.add_text_to_logs(text),
             Some(text) => opener.open_text(text),
             None => dom::focus_node(area),
-        },
-    );
+        });
     html! {
         <div class="card stack">
             <label class="field">

@@ -36,13 +36,7 @@ pub struct SnapshotProps {
 
 #[component]
 pub fn Snapshot(
-    SnapshotProps {
-        volume,
-        diagnosis,
-        options,
-        opener,
-        on_navigate,
-    }: &SnapshotProps,
+    SnapshotProps { volume, diagnosis, options, opener, on_navigate }: &SnapshotProps,
 ) -> Html {
     let typed = use_state_eq(|| options.clone());
     let was_submitted = use_state_eq(|| false);
@@ -52,9 +46,8 @@ pub fn Snapshot(
         move |event: SubmitEvent| {
             event.prevent_default();
             was_submitted.set(true);
-            if let Some(options) = TIME
-                .checked((*typed).clone())
-                .and_then(|options| SLOTS.checked(options))
+            if let Some(options) =
+                TIME.checked((*typed).clone()).and_then(|options| SLOTS.checked(options))
             {
                 on_navigate.emit(Navigation::Options(
                     View::Diagnose,
@@ -87,18 +80,11 @@ pub fn Snapshot(
 /// Offers the releases, unless the snapshot records one.
 fn version_field(volume: &Same<OpenedVolume>, opener: &Opener) -> Html {
     let (label, given) = (t(keys::CLUSTER_KAAS_VERSION), volume.extras.given_version);
-    if let Some(known) = volume
-        .volume
-        .version
-        .known()
-        .filter(|own| given != Some(*own))
-    {
+    if let Some(known) = volume.volume.version.known().filter(|own| given != Some(*own)) {
         return html! { <p>{ say(keys::DIAGNOSE_VERSION_OF_IMAGE).arg("version", known.as_str()).text() }</p> };
     }
     let names = Version::ALL.map(|own| (own.as_str().to_owned(), own.as_str().to_owned()));
-    let options = [(String::new(), t(keys::DIAGNOSE_VERSION_EITHER))]
-        .into_iter()
-        .chain(names);
+    let options = [(String::new(), t(keys::DIAGNOSE_VERSION_EITHER))].into_iter().chain(names);
     let (volume, opener) = (volume.clone(), opener.clone());
     let onchange = move |text: String| opener.open_in_version(volume.clone(), text.parse().ok());
     html! {

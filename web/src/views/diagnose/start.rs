@@ -17,9 +17,7 @@ pub fn start(props: &DiagnoseProps) -> Html {
     let open_sample = move |_| {
         let on_open = on_open.clone();
         progress::spawn(async move |task| {
-            examples::sample_volume(task)
-                .await
-                .map(|open| on_open.emit(open))
+            examples::sample_volume(task).await.map(|open| on_open.emit(open))
         });
     };
     let heading = html! { <><h1>{ t(keys::DIAGNOSE_START_TITLE) }</h1><p class="lead">{ t(keys::DIAGNOSE_START_LEAD) }</p></> };

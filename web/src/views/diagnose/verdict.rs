@@ -24,22 +24,11 @@ pub struct VerdictProps {
 }
 
 #[component]
-pub fn Verdict(
-    &VerdictProps {
-        ref document,
-        is_heading,
-    }: &VerdictProps,
-) -> Html {
+pub fn Verdict(&VerdictProps { ref document, is_heading }: &VerdictProps) -> Html {
     if let Some(reason) = Logs::supersede(document) {
         return html! { <h1>{ reason }</h1> };
     }
-    let copies = Vec::from_iter(
-        document
-            .before()
-            .cloned()
-            .into_iter()
-            .chain(document.copy()),
-    );
+    let copies = Vec::from_iter(document.before().cloned().into_iter().chain(document.copy()));
     match copies.len() {
         0 => Html::default(),
         1 => html! { <OfOne {copies} {is_heading} /> },
@@ -68,9 +57,8 @@ fn OfTwo(props: &CopiesProps) -> Html {
         pair::compare(&props.copies[0], &props.copies[1], &options(), None, task).await
     });
     let overview = compared.clone().and_then(Result::ok);
-    let diagnosed = use_memo(overview, |overview| {
-        Some(Same::new(overview.as_ref()?.diagnosed.clone()))
-    });
+    let diagnosed =
+        use_memo(overview, |overview| Some(Same::new(overview.as_ref()?.diagnosed.clone())));
     use_marking((*diagnosed).clone());
     match compared {
         Some(Ok(overview)) => brief(&overview.answer, props.is_heading),
@@ -95,9 +83,7 @@ fn use_marking(diagnosed: Option<Same<Diagnosed>>) {
 /// The settings that the user has made in the Diagnose view.
 pub(super) fn options() -> Options {
     let current = autosave::current();
-    current
-        .map(|current| current.route.options(View::Diagnose))
-        .unwrap_or_default()
+    current.map(|current| current.route.options(View::Diagnose)).unwrap_or_default()
 }
 
 fn brief(whole: &Answer, is_heading: bool) -> Html {

@@ -74,9 +74,7 @@ impl Answers {
 
     /// The numbers of the drills on kaas that are left to solve.
     pub fn open_drills(&self) -> Vec<u32> {
-        (1..=KaasDrill::COUNT)
-            .filter(|seed| !self.is_solved(DrillId::Kaas(*seed)))
-            .collect()
+        (1..=KaasDrill::COUNT).filter(|seed| !self.is_solved(DrillId::Kaas(*seed))).collect()
     }
 
     pub fn given(&self, lesson: &Lesson) -> Option<usize> {
@@ -86,8 +84,7 @@ impl Answers {
 
     /// `None` if the lesson has not been answered.
     pub fn is_correct(&self, lesson: &'static Lesson) -> Option<bool> {
-        self.given(lesson)
-            .map(|given| Some(given) == correct_answer(lesson))
+        self.given(lesson).map(|given| Some(given) == correct_answer(lesson))
     }
 }
 
@@ -97,9 +94,7 @@ fn correct_answer(lesson: &'static Lesson) -> Option<usize> {
         static KNOWN: RefCell<BTreeMap<&'static str, Option<usize>>> = RefCell::default();
     }
     KNOWN.with_borrow_mut(|known| {
-        *known
-            .entry(&lesson.name)
-            .or_insert_with(|| lesson.correct_answer().ok().flatten())
+        *known.entry(&lesson.name).or_insert_with(|| lesson.correct_answer().ok().flatten())
     })
 }
 

@@ -26,13 +26,9 @@ pub fn course(answers: &Answers, on_navigate: &Callback<Navigation>) -> Html {
         on_navigate.reform(move |_| Navigation::Options(View::Learn, kaas_drill::of(seed)))
     };
     let solved = KaasDrill::COUNT - u32_of(open.len());
-    let drills = say(keys::LEARN_DRILLS_SOLVED)
-        .arg("solved", solved)
-        .arg("count", KaasDrill::COUNT);
-    let basics = Section::Basics
-        .lessons()
-        .next()
-        .map(|lesson| opener(&lesson.name, on_navigate));
+    let drills =
+        say(keys::LEARN_DRILLS_SOLVED).arg("solved", solved).arg("count", KaasDrill::COUNT);
+    let basics = Section::Basics.lessons().next().map(|lesson| opener(&lesson.name, on_navigate));
     html! {
         <>
             <h2>{ tell(&path.title()) }</h2>
@@ -107,9 +103,7 @@ struct PictureProps {
 #[component]
 fn Picture(PictureProps { built_in }: &PictureProps) -> Html {
     let (picture, is_pending) = use_picture(*built_in, |steps| {
-        steps
-            .iter()
-            .rposition(|shown| shown.run_count() == 1 && shown.has_figure())
+        steps.iter().rposition(|shown| shown.run_count() == 1 && shown.has_figure())
     });
     html! { <div class="learn-picture" aria-busy={is_pending.to_string()}>{ picture }</div> }
 }

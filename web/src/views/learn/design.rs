@@ -16,10 +16,7 @@ pub struct ArgumentProps {
 pub fn Argument(ArgumentProps { built_in, onclick }: &ArgumentProps) -> Html {
     // The first comparison makes the point, unless the setup already compares.
     let (picture, is_pending) = use_picture(*built_in, |steps| {
-        steps
-            .iter()
-            .position(|step| step.run_count() > 1)
-            .filter(|index| *index > 0)
+        steps.iter().position(|step| step.run_count() > 1).filter(|index| *index > 0)
     });
     html! {
         <li class="card" aria-busy={is_pending.to_string()}>

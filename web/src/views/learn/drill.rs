@@ -26,10 +26,7 @@ pub struct DrillProps {
 
 /// Whether the options select the drills on kaas. A link to one of the others has its seed or a choice, and no flavor.
 pub fn is_of_kaas(options: &Options) -> bool {
-    options.has("flavor")
-        || !["drill", "cause", "fix"]
-            .iter()
-            .any(|name| options.has(name))
+    options.has("flavor") || !["drill", "cause", "fix"].iter().any(|name| options.has(name))
 }
 
 /// Switches between the drills on kaas and the others.
@@ -38,11 +35,7 @@ pub fn kinds(is_of_kaas: bool, on_navigate: &Callback<Navigation>) -> Html {
         let options = Options::default().with("tab", "drills");
         Navigation::Options(
             View::Learn,
-            if index == 0 {
-                options
-            } else {
-                options.with("drill", 1)
-            },
+            if index == 0 { options } else { options.with("drill", 1) },
         )
     });
     html! { <Segmented label={t(keys::LEARN_DRILL_KINDS)} options={vec![t(keys::LEARN_DRILL_KAAS), t(keys::LEARN_DRILL_ANY)]} selected={usize::from(!is_of_kaas)} {on_select} /> }
@@ -53,27 +46,17 @@ pub fn DrillPanel(props: &DrillProps) -> Html {
     let seed: u32 = props.options.parse("drill").unwrap_or(1);
     let drill = use_memo(seed, |seed| Drill::new(*seed).map(Same::new));
     let cause = props.options.get("cause");
-    let is_named = (*drill)
-        .as_ref()
-        .is_ok_and(|drill| cause == Some(drill.cause().id()));
+    let is_named = (*drill).as_ref().is_ok_and(|drill| cause == Some(drill.cause().id()));
     // The right answer replaces the buttons, one of which had the focus.
     use_effect_with(is_named, |_| || dom::focus(".drill-cause"));
     use_effect_with(props.options.get("fix").map(str::to_owned), |_| {
-        dom::find(".drill-outcome .row")
-            .iter()
-            .for_each(dom::bring_into_view);
+        dom::find(".drill-outcome .row").iter().for_each(dom::bring_into_view);
     });
-    let chosen = props
-        .options
-        .get("fix")
-        .filter(|_| is_named)
-        .map(str::to_owned);
+    let chosen = props.options.get("fix").filter(|_| is_named).map(str::to_owned);
     let trial = use_memo((seed, chosen), |(_, chosen)| {
         let drill = (*drill).as_ref().ok()?;
-        let (fix, _) = drill
-            .fixes()
-            .into_iter()
-            .find(|(fix, _)| Some(fix.id()) == chosen.as_deref())?;
+        let (fix, _) =
+            drill.fixes().into_iter().find(|(fix, _)| Some(fix.id()) == chosen.as_deref())?;
         Some(drill.trial(fix))
     });
     let is_solved = matches!(&*trial, Some(Ok(fixed)) if fixed.resolves());
@@ -83,12 +66,7 @@ pub fn DrillPanel(props: &DrillProps) -> Html {
         Err(reason) => return html! { <p class="callout err" role="alert">{ tell(reason) }</p> },
     };
     let go_to = |seed: u32| {
-        let options = props
-            .options
-            .clone()
-            .without("cause")
-            .without("fix")
-            .with("drill", seed);
+        let options = props.options.clone().without("cause").without("fix").with("drill", seed);
         props
             .on_navigate
             .reform(move |_: MouseEvent| Navigation::Options(View::Learn, options.clone()))
@@ -123,19 +101,10 @@ pub struct EvidenceProps {
 }
 
 #[component]
-pub fn Evidence(
-    EvidenceProps {
-        observations,
-        chart,
-    }: &EvidenceProps,
-) -> Html {
+pub fn Evidence(EvidenceProps { observations, chart }: &EvidenceProps) -> Html {
     let selected = use_state(|| 0_usize);
-    let of_chart = chart
-        .iter()
-        .map(|chart| (t(keys::LEARN_DRILL_CHART), chart.clone()));
-    let tables = observations
-        .iter()
-        .map(|each| (each.title.clone(), table(each)));
+    let of_chart = chart.iter().map(|chart| (t(keys::LEARN_DRILL_CHART), chart.clone()));
+    let tables = observations.iter().map(|each| (each.title.clone(), table(each)));
     let (tabs, panels): (Vec<_>, Vec<_>) = of_chart.chain(tables).unzip();
     let setter = selected.setter();
     html! {

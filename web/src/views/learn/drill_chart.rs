@@ -25,18 +25,9 @@ pub struct DrillChartProps {
 }
 
 #[component]
-pub fn DrillChart(
-    DrillChartProps {
-        group,
-        scenario,
-        is_named,
-    }: &DrillChartProps,
-) -> Html {
+pub fn DrillChart(DrillChartProps { group, scenario, is_named }: &DrillChartProps) -> Html {
     let room = use_node_ref();
-    let frame = use_frame(room.clone()).map(|frame| Frame {
-        height: 300,
-        ..frame
-    });
+    let frame = use_frame(room.clone()).map(|frame| Frame { height: 300, ..frame });
     let (history, _) = use_background(
         (group.clone(), scenario.clone()),
         async |(group, scenario): &(AttrValue, AttrValue), task| {

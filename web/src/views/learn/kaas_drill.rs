@@ -19,28 +19,16 @@ use crate::widgets::ui;
 pub fn KaasDrillPanel(props: &DrillProps) -> Html {
     // Without a number it is the first drill that was open on arrival.
     let first_open = use_memo((), |()| Answers::load().open_drills().first().copied());
-    let seed = props
-        .options
-        .parse("drill")
-        .or(*first_open)
-        .unwrap_or(1_u32)
-        .clamp(1, KaasDrill::COUNT);
+    let seed =
+        props.options.parse("drill").or(*first_open).unwrap_or(1_u32).clamp(1, KaasDrill::COUNT);
     let drill = use_memo(seed, |seed| KaasDrill::new(*seed).map(Same::new));
     let named: Option<KaasCause> = props.options.parse("cause");
-    let is_named = (*drill)
-        .as_ref()
-        .is_ok_and(|drill| named == Some(drill.cause()));
+    let is_named = (*drill).as_ref().is_ok_and(|drill| named == Some(drill.cause()));
     // The right answer replaces the buttons, one of which had the focus.
     use_effect_with(is_named, |_| || dom::focus(".drill-cause"));
     let run = props.options.get("fix").filter(|_| is_named).map(actions);
     let outcome = use_memo((seed, run.clone()), |(_, run)| {
-        Some(
-            (*drill)
-                .as_ref()
-                .ok()?
-                .attempt(run.as_ref()?)
-                .map(Same::new),
-        )
+        Some((*drill).as_ref().ok()?.attempt(run.as_ref()?).map(Same::new))
     });
     let is_solved = matches!(&*outcome, Some(Ok(outcome)) if outcome.is_solved);
     let open = use_progress(DrillId::Kaas(seed), is_solved).open_drills();
@@ -54,17 +42,14 @@ pub fn KaasDrillPanel(props: &DrillProps) -> Html {
             .reform(move |_: MouseEvent| Navigation::Options(View::Learn, options.clone()))
     };
     let solving = of(seed).with("cause", drill.cause().id());
-    let on_run = props
-        .on_navigate
-        .reform(move |actions: Option<Vec<DrillAction>>| {
-            let ids = actions
-                .map(|actions| Vec::from_iter(actions.into_iter().map(DrillAction::id)).join(","));
-            Navigation::Options(
-                View::Learn,
-                ids.into_iter()
-                    .fold(solving.clone(), |options, ids| options.with("fix", ids)),
-            )
-        });
+    let on_run = props.on_navigate.reform(move |actions: Option<Vec<DrillAction>>| {
+        let ids = actions
+            .map(|actions| Vec::from_iter(actions.into_iter().map(DrillAction::id)).join(","));
+        Navigation::Options(
+            View::Learn,
+            ids.into_iter().fold(solving.clone(), |options, ids| options.with("fix", ids)),
+        )
+    });
     let next = match open.first() {
         Some(next) => {
             html! { <div><button type="button" class="btn primary" onclick={go_to(of(*next))}>{ say(keys::LEARN_CONTINUE_DRILL).arg("seed", *next).text() }</button></div> }
@@ -110,10 +95,7 @@ pub fn KaasDrillPanel(props: &DrillProps) -> Html {
 
 /// The options that show a drill.
 pub fn of(seed: u32) -> Options {
-    Options::default()
-        .with("tab", "drills")
-        .with("flavor", "kaas")
-        .with("drill", seed)
+    Options::default().with("tab", "drills").with("flavor", "kaas").with("drill", seed)
 }
 
 /// Says that all drills are solved, and leads to what the reader needs on call.
@@ -176,18 +158,10 @@ struct OutcomeProps {
 }
 
 #[component]
-fn Outcome(
-    OutcomeProps {
-        drill,
-        outcome,
-        next,
-    }: &OutcomeProps,
-) -> Html {
+fn Outcome(OutcomeProps { drill, outcome, next }: &OutcomeProps) -> Html {
     let diagnosis = use_memo(drill.clone(), |drill| drill.diagnosis());
     use_effect_with(outcome.clone(), |_| {
-        dom::find(".drill-outcome")
-            .iter()
-            .for_each(dom::bring_into_view)
+        dom::find(".drill-outcome").iter().for_each(dom::bring_into_view)
     });
     html! {
         <>

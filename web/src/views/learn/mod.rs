@@ -41,16 +41,8 @@ pub fn show_runbook_entry(id: &str, client: Option<&str>, on_navigate: &Callback
 
 #[component]
 pub fn LearnView(props: &LearnProps) -> Html {
-    let LearnProps {
-        options,
-        on_navigate,
-        on_open,
-        ..
-    } = props;
-    let tab = TABS
-        .iter()
-        .position(|(name, _)| *name == options.get("tab"))
-        .unwrap_or_default();
+    let LearnProps { options, on_navigate, on_open, .. } = props;
+    let tab = TABS.iter().position(|(name, _)| *name == options.get("tab")).unwrap_or_default();
     let content = match TABS[tab].0 {
         None => course::course(&Answers::load(), on_navigate),
         Some("design") => design(on_navigate),
@@ -90,10 +82,7 @@ fn opener(name: &'static str, on_navigate: &Callback<Navigation>) -> Callback<Mo
 
 /// A lesson's place in the course, from 1.
 pub fn position(lesson: &Lesson) -> usize {
-    content::course()
-        .take_while(|other| other.name != lesson.name)
-        .count()
-        + 1
+    content::course().take_while(|other| other.name != lesson.name).count() + 1
 }
 
 fn set_option(name: &'static str, value: Option<&str>) -> Navigation {

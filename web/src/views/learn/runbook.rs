@@ -32,10 +32,7 @@ fn kept(query: &str) -> String {
 #[component]
 pub fn Runbook(props: &RunbookProps) -> Html {
     let options = &props.options;
-    let stored = options
-        .get(QUERY)
-        .or(options.get("entry"))
-        .unwrap_or_default();
+    let stored = options.get(QUERY).or(options.get("entry")).unwrap_or_default();
     // The field shows the text as it was typed, for as long as the options stand for it.
     let typed = use_mut_ref(<(String, String)>::default);
     let query = match &*typed.borrow() {
@@ -46,13 +43,9 @@ pub fn Runbook(props: &RunbookProps) -> Html {
         content::search_runbook(query, *locale)
     });
     let RunbookMatches { entries, is_guess } = &*found;
-    let chosen = entries
-        .iter()
-        .find(|entry| Some(entry.id) == options.get("entry"));
+    let chosen = entries.iter().find(|entry| Some(entry.id) == options.get("entry"));
     let current = chosen.or(entries.first());
-    let show = props
-        .on_navigate
-        .reform(|options| Navigation::Options(View::Learn, options));
+    let show = props.on_navigate.reform(|options| Navigation::Options(View::Learn, options));
     let (unchosen, update) = (options.clone().without("entry"), use_force_update());
     let oninput = show.reform(move |event: InputEvent| {
         let text = dom::value(&event);
@@ -72,12 +65,7 @@ pub fn Runbook(props: &RunbookProps) -> Html {
     };
     let (class, status) = match is_guess {
         true => ("callout warn", t(keys::LEARN_GUESS)),
-        false => (
-            "hint",
-            say(keys::LEARN_MATCHES)
-                .count("count", entries.len())
-                .text(),
-        ),
+        false => ("hint", say(keys::LEARN_MATCHES).count("count", entries.len()).text()),
     };
     html! {
         <>

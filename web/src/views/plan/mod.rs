@@ -41,10 +41,7 @@ const MODES: [(Option<&str>, Key, Mode); 2] = [
 /// The index in [`MODES`].
 fn selected_mode(options: &Options) -> usize {
     let mode = options.get("compare");
-    MODES
-        .iter()
-        .position(|(name, ..)| *name == mode)
-        .unwrap_or_default()
+    MODES.iter().position(|(name, ..)| *name == mode).unwrap_or_default()
 }
 
 #[derive(Clone, Copy)]

@@ -15,11 +15,7 @@ use crate::widgets::ui;
 /// Sets an option of the view. An empty value removes it.
 pub fn set_option(on_navigate: &Callback<Navigation>, name: &'static str) -> Callback<String> {
     on_navigate.reform(move |value: String| {
-        Navigation::SetOption(
-            View::Plan,
-            name,
-            Some(value).filter(|value| !value.is_empty()),
-        )
+        Navigation::SetOption(View::Plan, name, Some(value).filter(|value| !value.is_empty()))
     })
 }
 
@@ -39,10 +35,7 @@ pub fn select(
 }
 
 pub fn translated(options: &[(&str, Key)]) -> Vec<(String, String)> {
-    options
-        .iter()
-        .map(|(value, key)| ((*value).to_owned(), t(*key)))
-        .collect()
+    options.iter().map(|(value, key)| ((*value).to_owned(), t(*key))).collect()
 }
 
 pub fn choice_field(

@@ -21,17 +21,11 @@ pub struct BuiltInProps {
 
 #[component]
 pub fn PresentBuiltIn(
-    BuiltInProps {
-        built_in,
-        route,
-        on_navigate,
-        on_open,
-    }: &BuiltInProps,
+    BuiltInProps { built_in, route, on_navigate, on_open }: &BuiltInProps,
 ) -> Html {
     let built_in = *built_in;
-    let (document, _) = use_background(built_in.name(), async move |_, task| {
-        opened(built_in, task).await
-    });
+    let (document, _) =
+        use_background(built_in.name(), async move |_, task| opened(built_in, task).await);
     match document {
         Some(Ok(document)) => {
             html! { <Presenter document={Document::clone(&document)} route={route.clone()} {built_in} {on_navigate} {on_open} /> }

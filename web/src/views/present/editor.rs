@@ -53,11 +53,7 @@ pub fn Editor(editor: &EditorProps) -> Html {
     });
     let notice = (editor.shown.as_ref()).and_then(|shown| shown.outdated_notice(locale()));
     let figures = FIGURES.map(|(kind, label)| (<&str>::from(kind).to_owned(), t(label)));
-    let figures = [
-        &figures[..],
-        &[(String::new(), t(keys::PRESENT_FIGURE_COSTS))],
-    ]
-    .concat();
+    let figures = [&figures[..], &[(String::new(), t(keys::PRESENT_FIGURE_COSTS))]].concat();
     let figure = figure_of(step).map_or("", <&str>::from).to_owned();
     html! {
         <section class="present-editor" aria-label={t(keys::PRESENT_EDIT)}>
@@ -111,38 +107,16 @@ fn choice(
 
 /// A group's value starts with `=`, because its id may be empty.
 fn group(props: &PresenterProps, step: &Step) -> Html {
-    let groups = props
-        .document
-        .primary()
-        .scene()
-        .groups
-        .iter()
-        .take(GROUPS_MAX)
-        .map(|group| &*group.id);
-    let own = step
-        .group
-        .as_deref()
-        .filter(|own| groups.clone().all(|id| id != *own));
-    let options = own
-        .into_iter()
-        .chain(groups)
-        .map(|id| (format!("={id}"), names::shown(id)));
-    let options = [(String::new(), t(keys::PRESENT_ANY_GROUP))]
-        .into_iter()
-        .chain(options)
-        .collect();
-    let chosen = step
-        .group
-        .as_ref()
-        .map(|id| format!("={id}"))
-        .unwrap_or_default();
-    choice(
-        props,
-        keys::CLUSTER_COLUMN_GROUP,
-        options,
-        chosen,
-        |step, value| step.group = value.strip_prefix('=').map(str::to_owned),
-    )
+    let groups =
+        props.document.primary().scene().groups.iter().take(GROUPS_MAX).map(|group| &*group.id);
+    let own = step.group.as_deref().filter(|own| groups.clone().all(|id| id != *own));
+    let options = own.into_iter().chain(groups).map(|id| (format!("={id}"), names::shown(id)));
+    let options =
+        [(String::new(), t(keys::PRESENT_ANY_GROUP))].into_iter().chain(options).collect();
+    let chosen = step.group.as_ref().map(|id| format!("={id}")).unwrap_or_default();
+    choice(props, keys::CLUSTER_COLUMN_GROUP, options, chosen, |step, value| {
+        step.group = value.strip_prefix('=').map(str::to_owned)
+    })
 }
 
 fn comparison(props: &PresenterProps, step: &Step) -> Html {
@@ -152,25 +126,16 @@ fn comparison(props: &PresenterProps, step: &Step) -> Html {
         .into_iter()
         .chain(offered.map(|(other, label)| (vec![other], tell(&label))))
         .collect();
-    let chosen = all
-        .iter()
-        .position(|(runs, _)| *runs == step.compare)
-        .unwrap_or_else(|| {
-            all.push((step.compare.clone(), t(keys::PRESENT_AS_WRITTEN)));
-            all.len() - 1
-        });
+    let chosen = all.iter().position(|(runs, _)| *runs == step.compare).unwrap_or_else(|| {
+        all.push((step.compare.clone(), t(keys::PRESENT_AS_WRITTEN)));
+        all.len() - 1
+    });
     let options = all
         .iter()
         .enumerate()
         .map(|(index, (_, label))| (index.to_string(), label.clone()))
         .collect();
-    choice(
-        props,
-        keys::PRESENT_COMPARE,
-        options,
-        chosen.to_string(),
-        move |step, value| {
-            step.compare.clone_from(&all[value.parse().unwrap_or(0)].0);
-        },
-    )
+    choice(props, keys::PRESENT_COMPARE, options, chosen.to_string(), move |step, value| {
+        step.compare.clone_from(&all[value.parse().unwrap_or(0)].0);
+    })
 }

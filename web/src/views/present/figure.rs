@@ -33,26 +33,20 @@ pub fn StepFigure(props: &StepFigureProps) -> Html {
     let frame = use_frame(room.clone());
     // A phone scrolls, so its figures have any height.
     let is_phone = browser::is_narrow();
-    let frame = frame.map(|frame| Frame {
-        height: if is_phone { 0 } else { frame.height.max(1) },
-        ..frame
-    });
+    let frame = frame
+        .map(|frame| Frame { height: if is_phone { 0 } else { frame.height.max(1) }, ..frame });
     let choice = use_state_eq(|| (index, 0));
     let chosen = if choice.0 == index { choice.1 } else { 0 };
     let runs = shown.drawn_runs(chosen);
-    let layout = use_memo(
-        (shown.clone(), frame, runs.clone()),
-        |(shown, frame, runs)| {
-            let fitted = shown.fitted(frame.filter(|_| shown.has_figure())?, runs);
-            Some((fitted.zoom, fitted.frame, Same::new(fitted.drawn)))
-        },
-    );
+    let layout = use_memo((shown.clone(), frame, runs.clone()), |(shown, frame, runs)| {
+        let fitted = shown.fitted(frame.filter(|_| shown.has_figure())?, runs);
+        Some((fitted.zoom, fitted.frame, Same::new(fitted.drawn)))
+    });
     let playing = use_playback(props);
     let figures = Option::as_ref(&layout).map(|(zoom, frame, settled)| {
-        let drawn = playing.as_ref().map_or_else(
-            || settled.clone(),
-            |playing| Same::new(playing.draw(*frame, &runs)),
-        );
+        let drawn = playing
+            .as_ref()
+            .map_or_else(|| settled.clone(), |playing| Same::new(playing.draw(*frame, &runs)));
         html! { <Figures {drawn} zoom={f64::from(*zoom) / 100.0} /> }
     });
     let setter = choice.setter();
@@ -136,16 +130,11 @@ pub struct FiguresProps {
 #[component]
 pub fn Figures(FiguresProps { drawn, zoom }: &FiguresProps) -> Html {
     let node = use_node_ref();
-    use_effect_with(
-        (node.clone(), drawn.size, *zoom),
-        |(node, (width, height), zoom)| {
-            if let Some(element) = node.cast::<HtmlElement>() {
-                element
-                    .style()
-                    .set_css_text(&format!("width:{width}px;height:{height}px;zoom:{zoom}"));
-            }
-        },
-    );
+    use_effect_with((node.clone(), drawn.size, *zoom), |(node, (width, height), zoom)| {
+        if let Some(element) = node.cast::<HtmlElement>() {
+            element.style().set_css_text(&format!("width:{width}px;height:{height}px;zoom:{zoom}"));
+        }
+    });
     html! {
         <div ref={node} class="figure present-figures">
             for ((x, y), figure) in &drawn.figures {

@@ -20,11 +20,9 @@ const DOTS_MAX: usize = 12;
 
 pub fn bar(props: &PresenterProps, shown: Option<&ShownStep>) -> Html {
     let lesson = match props.built_in {
-        Some(BuiltIn::Lesson(lesson)) => Some(
-            say(keys::LEARN_NUMBER)
-                .count("number", position(lesson))
-                .text(),
-        ),
+        Some(BuiltIn::Lesson(lesson)) => {
+            Some(say(keys::LEARN_NUMBER).count("number", position(lesson)).text())
+        }
         _ => None,
     };
     let is_editing = props.is_editing();
@@ -46,17 +44,12 @@ pub fn bar(props: &PresenterProps, shown: Option<&ShownStep>) -> Html {
 fn explore(props: &PresenterProps, shown: Option<&ShownStep>) -> Callback<MouseEvent> {
     let step = &props.document.walkthrough()[props.index()];
     let seek = DocumentAction::SeekStep(step.clone().into());
-    let has_group_figure = matches!(
-        step.figure,
-        FigureKind::Group | FigureKind::Chart | FigureKind::Records
-    );
-    let is_chart = matches!(
-        step.figure,
-        FigureKind::Placement | FigureKind::Chart | FigureKind::Records
-    );
-    let group = shown
-        .and_then(ShownStep::group)
-        .filter(|_| step.group.is_some() || has_group_figure);
+    let has_group_figure =
+        matches!(step.figure, FigureKind::Group | FigureKind::Chart | FigureKind::Records);
+    let is_chart =
+        matches!(step.figure, FigureKind::Placement | FigureKind::Chart | FigureKind::Records);
+    let group =
+        shown.and_then(ShownStep::group).filter(|_| step.group.is_some() || has_group_figure);
     let navigations = [
         Navigation::Leave,
         Navigation::Show(View::Cluster),
@@ -76,9 +69,7 @@ fn explore(props: &PresenterProps, shown: Option<&ShownStep>) -> Callback<MouseE
         }
         let route = navigations
             .iter()
-            .fold(Route::default(), |route, navigation| {
-                route.after(navigation.clone())
-            });
+            .fold(Route::default(), |route, navigation| route.after(navigation.clone()));
         match props.document.apply(seek.clone()) {
             Ok(document) => props.on_open.emit(Open { document, route }),
             Err(error) => notice::error(error),
@@ -97,20 +88,12 @@ fn steps(props: &PresenterProps) -> Html {
             } else {
                 keys::PRESENT_NEXT_TOPIC
             },
-            props
-                .on_navigate
-                .reform(move |()| Navigation::Present(Some(next.name()))),
+            props.on_navigate.reform(move |()| Navigation::Present(Some(next.name()))),
         ),
-        None => (
-            keys::PRESENT_FINISH,
-            props.on_navigate.reform(|()| Navigation::Leave),
-        ),
+        None => (keys::PRESENT_FINISH, props.on_navigate.reform(|()| Navigation::Leave)),
     };
     let number = |index: usize| {
-        say(keys::PRESENT_STEP)
-            .count("number", index + 1)
-            .count("count", count)
-            .text()
+        say(keys::PRESENT_STEP).count("number", index + 1).count("count", count).text()
     };
     html! {
         <nav class="present-nav" aria-label={t(keys::PRESENT_STEPS)}>
@@ -128,9 +111,7 @@ fn steps(props: &PresenterProps) -> Html {
 
 /// Leads from a lesson's last step to its entry in the runbook.
 pub fn remedy(props: &PresenterProps) -> Option<Html> {
-    let built_in = props
-        .built_in
-        .filter(|_| props.index() + 1 == props.count());
+    let built_in = props.built_in.filter(|_| props.index() + 1 == props.count());
     let BuiltIn::Lesson(lesson) = built_in? else {
         return None;
     };

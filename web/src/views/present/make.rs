@@ -55,11 +55,7 @@ pub fn start(
         }
         let document = open::computed(document, task).await?;
         if route.shows_tables() {
-            let name = if route.view == View::Verify {
-                GUARANTEES
-            } else {
-                REVIEW
-            };
+            let name = if route.view == View::Verify { GUARANTEES } else { REVIEW };
             on_navigate.emit(Navigation::Present(Some(name)));
             return Ok(());
         }
@@ -80,11 +76,7 @@ pub fn start(
         }
         if document.walkthrough().is_empty() || made_view(document.walkthrough()).is_some() {
             // Slides are steps of the document, so it must have the time that the comparison assumes.
-            if let Focus {
-                options,
-                group: Some(group),
-                ..
-            } = focus(&document, &route)
+            if let Focus { options, group: Some(group), .. } = focus(&document, &route)
                 && options.comparison.is_some_and(|own| own.is_of_consumers())
                 && let Some(ms) = options.takeover
                 && document.takeover_ms(&group) != (ms..=ms)
@@ -137,24 +129,15 @@ fn focus(document: &Document, route: &Route) -> Focus {
         (group, options.group_figure) = (document.compared_group(group.as_ref()), true);
     }
     let group = group.filter(|id| !document.primary().consumers(id).is_empty());
-    Focus {
-        options,
-        group: group.map(|id| id.to_string()),
-        kept,
-        is_of_view: own.is_none(),
-    }
+    Focus { options, group: group.map(|id| id.to_string()), kept, is_of_view: own.is_none() }
 }
 
 /// The comparison of the Cluster view from which a compared run can be made again.
 const fn kind_of(other: &Comparison) -> Option<Compare> {
     match other {
         Comparison { rules: Some(_), .. } => Some(Compare::Rules),
-        Comparison {
-            protocol: Some(_), ..
-        } => Some(Compare::Protocols),
-        Comparison {
-            is_static: Some(_), ..
-        } => Some(Compare::Membership),
+        Comparison { protocol: Some(_), .. } => Some(Compare::Protocols),
+        Comparison { is_static: Some(_), .. } => Some(Compare::Membership),
         _ => None,
     }
 }
@@ -166,35 +149,25 @@ async fn followed(
     route: &Route,
     task: &Task,
 ) -> TaskResult<Vec<Step>> {
-    let Focus {
-        options,
-        group,
-        kept,
-        is_of_view,
-    } = focus(document, route);
+    let Focus { options, group, kept, is_of_view } = focus(document, route);
     let group = group.as_deref();
-    let variations = options
-        .comparison
-        .map(|own| own.variations(document, group))
-        .unwrap_or_default();
+    let variations =
+        options.comparison.map(|own| own.variations(document, group)).unwrap_or_default();
     let others = match options.comparison {
         Some(Compare::Rules) if !document.timed_design().is_kaas() => &[Variation::RealRules],
         _ => variations.get(1..).unwrap_or_default(),
     };
-    let kafka = document.runs().get(1).map(|run| Comparison {
-        flavor: Some(run.flavor()),
-        ..Comparison::default()
-    });
+    let kafka = document
+        .runs()
+        .get(1)
+        .map(|run| Comparison { flavor: Some(run.flavor()), ..Comparison::default() });
     let branches = match options.comparison {
         Some(Compare::Branches) => branches(document)?,
         _ => kept,
     };
     let has_labels = branches.iter().any(|other| other.label.is_some());
     let label = has_labels.then(|| worded(keys::CLUSTER_RUN_CURRENT));
-    let others = others
-        .iter()
-        .map(|other| comparison(document, other))
-        .chain(branches);
+    let others = others.iter().map(|other| comparison(document, other)).chain(branches);
     let step = Step {
         figure: match group {
             Some(_) if options.group_figure => FigureKind::Group,
@@ -219,9 +192,7 @@ async fn followed(
     let shown = ShownStep::new(document, 0, &step, &mut next).map_err(|error| tell(&error))?;
     let mut suggested = findings(document);
     // The findings take the place of the setup.
-    let slides = shown
-        .slides(ranking)
-        .skip(usize::from(!suggested.is_empty()));
+    let slides = shown.slides(ranking).skip(usize::from(!suggested.is_empty()));
     suggested.extend(collected(slides, task).await?);
     if let Some(index) = shown.follow(&mut steps, suggested) {
         notice::info(say(keys::PRESENT_UNDONE).count("number", index + 1).text());
@@ -280,41 +251,22 @@ fn findings(document: &Document) -> Vec<Step> {
         return Vec::new();
     };
     let of_volume = document.volume().into_iter().flat_map(|opened| {
-        let firsts = opened
-            .diagnosis
-            .kinds
-            .iter()
-            .filter_map(|indexes| indexes.first());
+        let firsts = opened.diagnosis.kinds.iter().filter_map(|indexes| indexes.first());
         firsts.map(|index| &opened.diagnosis.findings[*index])
     });
-    let of_tables = document
-        .tables()
-        .into_iter()
-        .flat_map(|opened| &opened.report.findings);
+    let of_tables = document.tables().into_iter().flat_map(|opened| &opened.report.findings);
     let steps = of_volume.chain(of_tables).filter_map(|finding| {
-        let group = finding
-            .groups
-            .iter()
-            .find(|id| session.primary().scene().group(id).is_some())?;
-        Some(Step {
-            title: plain(&finding.message),
-            group: Some(group.clone()),
-            ..opening.clone()
-        })
+        let group =
+            finding.groups.iter().find(|id| session.primary().scene().group(id).is_some())?;
+        Some(Step { title: plain(&finding.message), group: Some(group.clone()), ..opening.clone() })
     });
     steps.take(FINDINGS_MAX).collect()
 }
 
 /// A message of the page as a caption. Its variables become the placeholders of the same names.
 pub fn worded(key: Key) -> Text {
-    let names = [
-        "group",
-        "unconsumedSeconds",
-        "stalledSeconds",
-        "duplicateSeconds",
-    ];
-    let message = names.into_iter().fold(say(key), |message, name| {
-        message.arg(name, format!("{{{name}}}"))
-    });
+    let names = ["group", "unconsumedSeconds", "stalledSeconds", "duplicateSeconds"];
+    let message =
+        names.into_iter().fold(say(key), |message, name| message.arg(name, format!("{{{name}}}")));
     Text::translated(|locale| message.text_in(locale))
 }

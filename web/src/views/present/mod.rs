@@ -76,14 +76,10 @@ impl PresenterProps {
 pub fn Presenter(props: &PresenterProps) -> Html {
     let (document, index) = (&props.document, props.index());
     let compared = runs::use_compared(document, props.pictures.clone());
-    let shown = use_memo(
-        (document.clone(), index, compared.clone()),
-        |(document, index, compared)| {
-            compared
-                .as_ref()
-                .map(|compared| compared.show(document, *index).map(Same::new))
-        },
-    );
+    let shown =
+        use_memo((document.clone(), index, compared.clone()), |(document, index, compared)| {
+            compared.as_ref().map(|compared| compared.show(document, *index).map(Same::new))
+        });
     use_screen(compared.clone().map_or(Screen::Pending, |compared| {
         let document = document.clone();
         Screen::Slides(Rc::new(move || compared.show_all(&document)))
@@ -94,9 +90,7 @@ pub fn Presenter(props: &PresenterProps) -> Html {
     });
     use_effect_with((), |()| dom::focus(".present-next"));
     let step = Option::as_ref(&shown).and_then(|shown| shown.as_ref().ok());
-    let previous = index
-        .checked_sub(1)
-        .map(|index| document.walkthrough()[index].clone());
+    let previous = index.checked_sub(1).map(|index| document.walkthrough()[index].clone());
     let is_beside = !props.is_editing();
     html! {
         <div class="present">
@@ -149,10 +143,7 @@ fn commands(props: &PresenterProps) -> Vec<Command> {
             .keys(&["ArrowRight", "PageDown"]),
         Command::new(t(keys::PRESENT_BACK), props.go_to(index.saturating_sub(1)))
             .keys(&["ArrowLeft", "PageUp"]),
-        Command::new(
-            t(keys::PRESENT_CLOSE),
-            props.on_navigate.reform(|()| Navigation::Leave),
-        )
-        .keys(&["Esc"]),
+        Command::new(t(keys::PRESENT_CLOSE), props.on_navigate.reform(|()| Navigation::Leave))
+            .keys(&["Esc"]),
     ]
 }

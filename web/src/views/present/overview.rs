@@ -76,10 +76,7 @@ fn title(editor: &EditorProps, index: usize) -> String {
     let written = document.walkthrough()[index].title.get(locale());
     let compared = editor.compared.as_ref().filter(|_| written.contains('{'));
     let shown = compared.and_then(|compared| compared.show(document, index).ok());
-    shown.map_or_else(
-        || visible(written).into_owned(),
-        |shown| shown.title(locale()),
-    )
+    shown.map_or_else(|| visible(written).into_owned(), |shown| shown.title(locale()))
 }
 
 /// Puts the phases of the slide's action before it.

@@ -40,11 +40,7 @@ pub fn Printout(PrintoutProps { document, compared }: &PrintoutProps) -> Html {
     };
     let page = |index| match compared.show(document, index) {
         Ok(shown) => {
-            let frame = Frame {
-                width: SIZE.0,
-                height: SIZE.1,
-                locale: locale(),
-            };
+            let frame = Frame { width: SIZE.0, height: SIZE.1, locale: locale() };
             let drawn = shown.draw(frame, &Vec::from_iter(0..shown.run_count()));
             let warnings = [shown.warning(locale()), shown.outdated_notice(locale())];
             let warnings = warnings.iter().flatten().count();

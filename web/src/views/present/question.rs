@@ -17,32 +17,18 @@ pub struct QuestionProps {
 }
 
 #[component]
-pub fn Question(
-    QuestionProps {
-        document,
-        shown,
-        built_in,
-    }: &QuestionProps,
-) -> Html {
+pub fn Question(QuestionProps { document, shown, built_in }: &QuestionProps) -> Html {
     let lesson = built_in.and_then(|built_in| match built_in {
         BuiltIn::Lesson(lesson) => Some(lesson),
         BuiltIn::File(..) => None,
     });
     let answers = &shown.step.answers;
     // With the answers that it is about, because the next step may be a question too.
-    let state = use_state(|| {
-        (
-            answers.clone(),
-            lesson.and_then(|lesson| Answers::load().given(lesson)),
-        )
-    });
+    let state =
+        use_state(|| (answers.clone(), lesson.and_then(|lesson| Answers::load().given(lesson))));
     let given = state.1.filter(|_| state.0 == *answers);
     let correct = use_memo(answers.clone(), |answers| {
-        Vec::from_iter(
-            answers
-                .iter()
-                .map(|answer| document.is_correct(answer) == Ok(true)),
-        )
+        Vec::from_iter(answers.iter().map(|answer| document.is_correct(answer) == Ok(true)))
     });
     let answer = |given: Option<usize>| {
         let (state, answers) = (state.setter(), answers.clone());

@@ -24,10 +24,7 @@ impl Compared {
         let runs = self.0.clone()?;
         let mut find = |other: &Comparison| {
             let known = runs.iter().find(|(own, _)| own == other);
-            known
-                .expect("each comparison is an input of the runs")
-                .1
-                .clone()
+            known.expect("each comparison is an input of the runs").1.clone()
         };
         let shown = ShownStep::new(document, index, &document.walkthrough()[index], &mut find)
             .map_err(|problem| tell(&problem))?;
@@ -81,6 +78,5 @@ pub fn use_compared(document: &Document, pictures: Option<Same<Vec<Picture>>>) -
             Ok(runs)
         },
     );
-    runs.filter(|_| !is_pending && !document.is_opening())
-        .map(|runs| Compared(runs, pictures))
+    runs.filter(|_| !is_pending && !document.is_opening()).map(|runs| Compared(runs, pictures))
 }

@@ -49,10 +49,7 @@ impl Case {
 /// The user's design. It is the document's, unless that is a case whose design the user has not changed.
 pub fn chosen_design(of_document: Rules, options: &Options) -> Rules {
     let read = |name| {
-        let changes = options
-            .get(name)?
-            .split(',')
-            .filter_map(|own| own.split_once(':'));
+        let changes = options.get(name)?.split(',').filter_map(|own| own.split_once(':'));
         let mut design = Rules::default();
         for (rule, variant) in changes {
             match rule {

@@ -49,9 +49,7 @@ impl Shown {
     pub fn of(options: &Options) -> Self {
         let query = options.get("search").unwrap_or_default();
         // The false ones come first, and a search covers all.
-        let verdict = options
-            .get("verdict")
-            .or(query.is_empty().then_some("false"));
+        let verdict = options.get("verdict").or(query.is_empty().then_some("false"));
         let selected = VERDICTS.iter().position(|(name, ..)| verdict == Some(name));
         let matches = |claim: &&Claim| {
             selected.is_none_or(|index| claim.verdict == Verdict::ALL[index])
@@ -62,10 +60,7 @@ impl Shown {
             (document.title.get(locale()), claims)
         });
         let documents = documents.filter(|(_, claims)| !claims.is_empty()).collect();
-        Self {
-            selected,
-            documents,
-        }
+        Self { selected, documents }
     }
 }
 
@@ -108,32 +103,18 @@ impl Report for Shown {
 #[component]
 pub fn Claims(props: &VerifyProps) -> Html {
     let query = props.options.get("search").unwrap_or_default();
-    let Shown {
-        selected,
-        documents,
-    } = Shown::of(&props.options);
+    let Shown { selected, documents } = Shown::of(&props.options);
     let total = content::claims().count();
-    let labels = Verdict::ALL
-        .iter()
-        .zip(VERDICTS)
-        .map(|(verdict, (.., label))| {
-            (
-                label,
-                content::claims()
-                    .filter(|claim| claim.verdict == *verdict)
-                    .count(),
-            )
-        });
+    let labels = Verdict::ALL.iter().zip(VERDICTS).map(|(verdict, (.., label))| {
+        (label, content::claims().filter(|claim| claim.verdict == *verdict).count())
+    });
     let options: Vec<_> = [(keys::VERIFY_ALL, total)]
         .into_iter()
         .chain(labels)
         .map(|(label, count)| format!("{} {count}", t(label)))
         .collect();
     let on_select = props.set("verdict").reform(|index: usize| {
-        index
-            .checked_sub(1)
-            .map_or("all", |index| VERDICTS[index].0)
-            .to_owned()
+        index.checked_sub(1).map_or("all", |index| VERDICTS[index].0).to_owned()
     });
     let on_open = props.open_case();
     let shown: usize = documents.iter().map(|(_, claims)| claims.len()).sum();
@@ -158,9 +139,7 @@ pub fn Claims(props: &VerifyProps) -> Html {
 fn has_words(claim: &Claim, query: &str) -> bool {
     let plain = |text: &str| text.replace('`', "").to_lowercase();
     let text = plain(&[claim.says.get(locale()), claim.why.get(locale()), &claim.id].join("\n"));
-    plain(query)
-        .split_whitespace()
-        .all(|word| text.contains(word))
+    plain(query).split_whitespace().all(|word| text.contains(word))
 }
 
 #[derive(PartialEq, Properties)]
@@ -173,9 +152,7 @@ struct CardProps {
 fn Card(props: &CardProps) -> Html {
     let claim = props.claim;
     let (_, class, icon, label) = VERDICTS[claim.verdict as usize];
-    let texts = use_memo(&claim.id, |_| {
-        claim.evidence.iter().map(describe).collect::<Vec<_>>()
-    });
+    let texts = use_memo(&claim.id, |_| claim.evidence.iter().map(describe).collect::<Vec<_>>());
     let item = |(evidence, text): (&'static Evidence, &String)| {
         html! {
             <li>
@@ -240,11 +217,7 @@ fn Rerun(props: &RerunProps) -> Html {
 fn describe(evidence: &Evidence) -> String {
     match &evidence.check {
         Check::Scenario { .. } => evidence.scenario_title().unwrap_or_default(),
-        Check::Invariant(InvariantCheck {
-            invariant,
-            rules,
-            expected,
-        }) => {
+        Check::Invariant(InvariantCheck { invariant, rules, expected }) => {
             let (key, steps) = match expected {
                 SearchOutcome::Holds(steps) => (keys::VERIFY_HOLDS_FOR, steps),
                 SearchOutcome::Breaks(steps) => (keys::VERIFY_VIOLATED_AFTER, steps),
@@ -257,23 +230,15 @@ fn describe(evidence: &Evidence) -> String {
                 .iter()
                 .map(|(id, variant)| format!("{id}: {}", variant.as_str().unwrap_or_default()))
                 .collect();
-            let rules = if variants.is_empty() {
-                t(keys::VERIFY_KAAS)
-            } else {
-                variants.join(", ")
-            };
+            let rules =
+                if variants.is_empty() { t(keys::VERIFY_KAAS) } else { variants.join(", ") };
             say(key)
                 .arg("invariant", sentence.unwrap_or_default())
                 .count("count", *steps)
                 .arg("rules", rules)
                 .text()
         }
-        Check::Movement(MovementCheck {
-            groups,
-            before,
-            after,
-            moved,
-        }) => {
+        Check::Movement(MovementCheck { groups, before, after, moved }) => {
             let [before, after] =
                 [before, after].map(|set| format!("{}/{}", set.alive.len(), set.brokers.len()));
             say(keys::VERIFY_MOVEMENT)

@@ -37,12 +37,7 @@ fn values(options: &Options) -> [u32; 3] {
 
 pub fn bounds(options: &Options) -> Bounds {
     let [brokers, groups, depth] = values(options);
-    Bounds {
-        brokers,
-        groups,
-        depth,
-        states: STATES_MAX,
-    }
+    Bounds { brokers, groups, depth, states: STATES_MAX }
 }
 
 /// What all cells need.
@@ -60,11 +55,7 @@ pub fn invariants(
 ) -> Html {
     let setter = opened.setter();
     let on_open = Callback::from(move |dialog| setter.set(dialog));
-    let tables = Tables {
-        props,
-        search,
-        on_open,
-    };
+    let tables = Tables { props, search, on_open };
     let (values, is_running) = (values(&props.options), search.borrow().is_running());
     let toggle = {
         let (search, update, bounds) = (search.clone(), update.clone(), bounds(&props.options));

@@ -46,11 +46,7 @@ impl VerifyProps {
     /// Sets a URL parameter. An empty value removes it.
     fn set(&self, name: &'static str) -> Callback<String> {
         self.on_navigate.reform(move |value: String| {
-            Navigation::SetOption(
-                View::Verify,
-                name,
-                Some(value).filter(|value| !value.is_empty()),
-            )
+            Navigation::SetOption(View::Verify, name, Some(value).filter(|value| !value.is_empty()))
         })
     }
 
@@ -66,10 +62,7 @@ impl VerifyProps {
 
 /// The elements that scroll in the wide and in the narrow layout.
 fn scrollers() -> [Element; 2] {
-    [
-        dom::find("main").unwrap_or_else(document_element),
-        document_element(),
-    ]
+    [dom::find("main").unwrap_or_else(document_element), document_element()]
 }
 
 #[component]
@@ -77,10 +70,8 @@ pub fn VerifyView(props: &VerifyProps) -> Html {
     use_effect_with((), |()| {
         // The frame first scrolls a new view to its top.
         browser::after_paint(|| {
-            for (element, top) in scrollers()
-                .iter()
-                .zip(SCROLLED.take())
-                .filter(|(_, top)| *top > 0)
+            for (element, top) in
+                scrollers().iter().zip(SCROLLED.take()).filter(|(_, top)| *top > 0)
             {
                 element.set_scroll_top(top);
             }
@@ -88,14 +79,9 @@ pub fn VerifyView(props: &VerifyProps) -> Html {
     });
     let opened = use_state(|| None);
     let shows_claims = props.options.get("tab") == Some("claims");
-    let search = search::use_search(
-        invariants::bounds(&props.options),
-        props.design,
-        !shows_claims,
-    );
-    let known = use_memo(props.design, |design| {
-        Table::of(*design).unwrap_or_default()
-    });
+    let search =
+        search::use_search(invariants::bounds(&props.options), props.design, !shows_claims);
+    let known = use_memo(props.design, |design| Table::of(*design).unwrap_or_default());
     let guarantees = Rc::new(Guarantees(search.0.borrow().matrices(&known)));
     let (title, lead) = match shows_claims {
         true => (claims::headline(), t(keys::VERIFY_CLAIMS_LEAD)),

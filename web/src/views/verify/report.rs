@@ -25,9 +25,7 @@ impl Guarantees {
 
 impl Report for Guarantees {
     fn markdown(&self) -> String {
-        let tables = self
-            .pictures()
-            .map(|own| own.blocks(Layout::whole(locale())));
+        let tables = self.pictures().map(|own| own.blocks(Layout::whole(locale())));
         let title = Block::title(self.title(), None);
         markdown::text([title].into_iter().chain(tables.into_iter().flatten()), 3)
     }

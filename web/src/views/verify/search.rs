@@ -33,11 +33,7 @@ pub struct Search {
 
 impl Search {
     pub fn start(bounds: Bounds, chosen: Rules) -> Self {
-        let mut search = Self {
-            bounds: Some(bounds),
-            chosen,
-            ..Self::default()
-        };
+        let mut search = Self { bounds: Some(bounds), chosen, ..Self::default() };
         search.running = search.next_column();
         search
     }
@@ -61,9 +57,7 @@ impl Search {
     /// Both tables, as far as they have been searched.
     pub fn matrices(&self, known: &Table) -> [Matrix; 2] {
         Subject::ALL.map(|subject| {
-            Matrix::new(subject, self.chosen, known, |design| {
-                self.progress((subject, design))
-            })
+            Matrix::new(subject, self.chosen, known, |design| self.progress((subject, design)))
         })
     }
 
@@ -74,8 +68,7 @@ impl Search {
 
     /// The same, unless that search was stopped.
     pub fn finished(&self, column: Column) -> Option<&Searched> {
-        self.searched(column)
-            .filter(|_| self.stopped != Some(column))
+        self.searched(column).filter(|_| self.stopped != Some(column))
     }
 
     fn progress(&self, column: Column) -> Progress<'_> {
@@ -96,10 +89,7 @@ impl Search {
         let open = all.filter(|column| self.searched(*column).is_none());
         let column @ (subject, design) =
             open.min_by_key(|own| (!own.1.is_kaas(), *own != self.chosen(own.0)))?;
-        Some((
-            column,
-            search::Search::new(subject, design, self.bounds?).ok()?,
-        ))
+        Some((column, search::Search::new(subject, design, self.bounds?).ok()?))
     }
 
     /// Turns to the document's design, and searches its column unless the user has stopped.

@@ -28,17 +28,14 @@ pub fn PresentGuarantees(props: &GuaranteesProps) -> Html {
     let design = chosen_design(props.document.design(), &options);
     let (search, _) = use_search(bounds(&options), design, true);
     let is_running = search.borrow().is_running();
-    let slides = use_memo(
-        (props.document.clone(), is_running),
-        |(document, is_running)| {
-            let known = (!is_running).then(|| Table::of(design).unwrap_or_default())?;
-            let slides = guarantee_slides(&search.borrow().matrices(&known))?;
-            let (steps, pictures): (_, Vec<_>) = slides.into_iter().unzip();
-            let titled = document.with_title(|locale| say(keys::VERIFY_INVARIANTS).text_in(locale));
-            let document = titled.apply(DocumentAction::SetWalkthrough(steps)).ok()?;
-            Some((document, Same::new(pictures)))
-        },
-    );
+    let slides = use_memo((props.document.clone(), is_running), |(document, is_running)| {
+        let known = (!is_running).then(|| Table::of(design).unwrap_or_default())?;
+        let slides = guarantee_slides(&search.borrow().matrices(&known))?;
+        let (steps, pictures): (_, Vec<_>) = slides.into_iter().unzip();
+        let titled = document.with_title(|locale| say(keys::VERIFY_INVARIANTS).text_in(locale));
+        let document = titled.apply(DocumentAction::SetWalkthrough(steps)).ok()?;
+        Some((document, Same::new(pictures)))
+    });
     if let Some((document, pictures)) = Option::clone(&slides) {
         return html! { <Presenter {document} pictures={Some(pictures)} route={props.route.clone()} on_navigate={&props.on_navigate} on_open={&props.on_open} /> };
     }

@@ -97,9 +97,9 @@ impl Owner {
         let message = Message::new(keys::DIFFERS_OWNER).with("which", <&str>::from(self));
         match (self, self.name()) {
             (Self::File(path), _) => message.with("path", &**path),
-            (Self::Partition(topic, index), _) => message
-                .with("name", &**topic)
-                .with("number", index.to_string()),
+            (Self::Partition(topic, index), _) => {
+                message.with("name", &**topic).with("number", index.to_string())
+            }
             (_, Some((_, name))) => message.with("name", &**name),
             (_, None) => message,
         }
@@ -109,11 +109,7 @@ impl Owner {
 impl Comparison<'_> {
     fn add(&mut self, change: Change) {
         let owner = self.owner.clone();
-        self.found.push(Difference {
-            owner,
-            change,
-            is_undone: false,
-        });
+        self.found.push(Difference { owner, change, is_undone: false });
     }
 
     fn add_values(&mut self, field: &str, values: [Option<impl Display>; 2]) {
@@ -177,10 +173,7 @@ pub fn with_undone(mut last: Vec<Difference>, earlier: &BTreeSet<Difference>) ->
         earlier
             .difference(&lasting)
             .filter(|one| !one.is_undone)
-            .map(|one| Difference {
-                is_undone: true,
-                ..one.clone()
-            }),
+            .map(|one| Difference { is_undone: true, ..one.clone() }),
     );
     last
 }
@@ -195,18 +188,13 @@ impl Difference {
     pub fn subject(&self) -> Subject {
         self.owner
             .name()
-            .map_or_else(Subject::default, |(field, name)| {
-                Subject::of(field, name.clone())
-            })
+            .map_or_else(Subject::default, |(field, name)| Subject::of(field, name.clone()))
             .of_kind(self.kind())
     }
 
     /// Whether it can do harm while it lasts, as a shorter retention does.
     pub const fn is_setting(&self) -> bool {
-        matches!(
-            (&self.owner, &self.change),
-            (Owner::Topic(_), Change::Value { .. })
-        )
+        matches!((&self.owner, &self.change), (Owner::Topic(_), Change::Value { .. }))
     }
 
     /// Whether it is dangerous, routine or neither.
@@ -229,13 +217,9 @@ impl Difference {
     /// The name and the former value of a topic's setting.
     pub fn former_setting(&self) -> Option<(&str, Option<&str>)> {
         match (&self.owner, &self.change) {
-            (
-                Owner::Topic(_),
-                Change::Value {
-                    field,
-                    values: [old, _],
-                },
-            ) => Some((field, old.as_deref())),
+            (Owner::Topic(_), Change::Value { field, values: [old, _] }) => {
+                Some((field, old.as_deref()))
+            }
             _ => None,
         }
     }
@@ -251,17 +235,12 @@ impl Cause {
     /// Keeps the order of the differences.
     pub fn all(differences: Vec<Difference>) -> impl Iterator<Item = Self> {
         let keyed = differences.into_iter().enumerate().map(|(index, one)| {
-            let setting = one
-                .is_setting()
-                .then(|| (one.change.clone(), one.is_undone));
+            let setting = one.is_setting().then(|| (one.change.clone(), one.is_undone));
             (setting.ok_or(index), one)
         });
         grouped(keyed).into_iter().filter_map(|(_, same)| {
             let mut same = same.into_iter();
-            Some(Self {
-                first: same.next()?,
-                others: same.collect(),
-            })
+            Some(Self { first: same.next()?, others: same.collect() })
         })
     }
 
@@ -270,14 +249,8 @@ impl Cause {
     }
 
     pub fn message(&self) -> Message {
-        let Difference {
-            owner,
-            change,
-            is_undone,
-        } = &self.first;
-        let names = self
-            .differences()
-            .filter_map(|one| Some(one.owner.name()?.1));
+        let Difference { owner, change, is_undone } = &self.first;
+        let names = self.differences().filter_map(|one| Some(one.owner.name()?.1));
         // The user knows their own topics best.
         let (internal, own): (Vec<_>, Vec<_>) = names.partition(|name| name.starts_with("__"));
         let owner = match self.others.len() {
@@ -291,10 +264,7 @@ impl Cause {
             .flatten();
         let effect = effect.map(|(field, _)| settings::danger(field));
         let undone = is_undone.then(|| keys::DIFFERS_UNDONE.into());
-        effect
-            .into_iter()
-            .chain(undone)
-            .fold(change.message(owner), then)
+        effect.into_iter().chain(undone).fold(change.message(owner), then)
     }
 }
 

@@ -25,20 +25,16 @@ pub fn between(
     for (name, topic) in &new.topics {
         match old.topics.get(name) {
             Some(former) => of_topic(name, [former, topic], &mut found),
-            None if old.has_all_topics => Owner::Topic(name.clone())
-                .compare(&mut found)
-                .add(Change::New),
+            None if old.has_all_topics => {
+                Owner::Topic(name.clone()).compare(&mut found).add(Change::New)
+            }
             None => {}
         }
     }
     // Without a manifest, a description of several topics may still be filtered. A topic that is known to be gone has a rule.
     for (own, other, is_in_first) in [(old, new, true), (new, old, false)] {
         if !other.has_all_topics && !other.topics.is_empty() {
-            for name in own
-                .topics
-                .keys()
-                .filter(|name| !other.topics.contains_key(*name))
-            {
+            for name in own.topics.keys().filter(|name| !other.topics.contains_key(*name)) {
                 Owner::Topic(name.clone())
                     .compare(&mut found)
                     .add(Change::DescribedOnce { is_in_first });
@@ -48,9 +44,9 @@ pub fn between(
     for (id, group) in &after.groups {
         match before.groups.get(id) {
             Some(former) => of_group(id, [former, group], new.are_streams_listed, &mut found),
-            None if lists_all(before, old, group) => Owner::Group(id.as_str().into())
-                .compare(&mut found)
-                .add(Change::New),
+            None if lists_all(before, old, group) => {
+                Owner::Group(id.as_str().into()).compare(&mut found).add(Change::New)
+            }
             None => {}
         }
     }
@@ -58,9 +54,7 @@ pub fn between(
     for (id, group) in &before.groups {
         let had_offsets = group.offsets.iter().any(|row| row.committed.is_some());
         if !had_offsets && !after.groups.contains_key(id) && lists_all(after, new, group) {
-            Owner::Group(id.as_str().into())
-                .compare(&mut found)
-                .add(Change::Gone);
+            Owner::Group(id.as_str().into()).compare(&mut found).add(Change::Gone);
         }
     }
     found
@@ -84,31 +78,18 @@ fn of_topic(name: &Arc<str>, topics @ [old, new]: [&OffsetsTopic; 2], found: &mu
     }
     // The tool derives the factor from the first partition, whose own row says more.
     if old.partition(0).map(|row| &row.replicas) == new.partition(0).map(|row| &row.replicas) {
-        topic.keeps_if_shown(
-            "ReplicationFactor",
-            topics.map(OffsetsTopic::replication_factor),
-        );
+        topic.keeps_if_shown("ReplicationFactor", topics.map(OffsetsTopic::replication_factor));
     }
     for row in &new.partitions {
-        let OffsetsPartition {
-            at: _,
-            index,
-            leader: _,
-            replicas,
-            isr: _,
-            elr: _,
-            min_isr: _,
-        } = row;
+        let OffsetsPartition { at: _, index, leader: _, replicas, isr: _, elr: _, min_isr: _ } =
+            row;
         let Some(former) = old.partition(*index) else {
             continue;
         };
         let mut partition = Owner::Partition(name.clone(), (*index).into()).compare(found);
         // Fewer replicas have a rule.
         if former.replicas != *replicas && former.replicas.len() <= replicas.len() {
-            partition.keeps(
-                "Replicas",
-                [&former.replicas, replicas].map(|ids| joined(ids, ",")),
-            );
+            partition.keeps("Replicas", [&former.replicas, replicas].map(|ids| joined(ids, ",")));
         }
         let observers = topics.map(|topic| joined(&topic.roles(*index)?.observers, ","));
         partition.keeps("Observers", observers);
@@ -123,32 +104,19 @@ fn of_quorum(
     let mut quorum = Owner::Quorum.compare(found);
     // Fewer voters have a rule.
     if old.voters.len() <= new.voters.len() {
-        quorum.keeps(
-            "voters",
-            quorums.map(|quorum| joined(quorum.voters.keys(), ",")),
-        );
+        quorum.keeps("voters", quorums.map(|quorum| joined(quorum.voters.keys(), ",")));
     }
     if let [Some(old), Some(new)] = quorums.map(|quorum| quorum.leader()?.1.end_offset) {
         quorum.rises("LogEndOffset", [old, new]);
     }
-    let [known, nodes] = quorums.map(
-        |Quorum {
-             at: _,
-             voters,
-             observers,
-         }| {
-            let all = voters
-                .iter()
-                .chain(observers.iter().map(|(id, node)| (id, node)));
-            BTreeSet::from_iter(all.map(|(id, node)| (*id, node.directory.as_ref())))
-        },
-    );
+    let [known, nodes] = quorums.map(|Quorum { at: _, voters, observers }| {
+        let all = voters.iter().chain(observers.iter().map(|(id, node)| (id, node)));
+        BTreeSet::from_iter(all.map(|(id, node)| (*id, node.directory.as_ref())))
+    });
     // The leader forgets an observer that is down. A broker with replicas, and a voter, have rules.
     for id in BTreeSet::from_iter(old.observers.iter().map(|(id, _)| id)) {
         if !brokers.contains(id) && nodes.iter().all(|(other, _)| other != id) {
-            Owner::Node(id.to_string().into())
-                .compare(found)
-                .add(Change::Gone);
+            Owner::Node(id.to_string().into()).compare(found).add(Change::Gone);
         }
     }
     for (id, directory) in nodes.difference(&known) {
@@ -190,19 +158,13 @@ fn of_group(
     if old.kind.is_some() && (has_types || kind.is_some()) {
         group.keeps("TYPE", [old.kind.as_ref(), kind.as_ref()]);
     }
-    group.keeps_if_shown(
-        "ASSIGNMENT-STRATEGY",
-        [old.assignor.as_ref(), assignor.as_ref()],
-    );
+    group.keeps_if_shown("ASSIGNMENT-STRATEGY", [old.assignor.as_ref(), assignor.as_ref()]);
     group.keeps_members("#MEMBERS", [old.reported_members, *reported_members]);
     if old.is_stopped() != new.is_stopped() && old.reported_members == *reported_members {
         group.keeps_members("STATE", groups.map(|group| group.state.as_ref()));
     }
     let topics = groups.map(|group| {
-        let places = group
-            .offsets
-            .iter()
-            .filter_map(|row| row.partition.as_ref());
+        let places = group.offsets.iter().filter_map(|row| row.partition.as_ref());
         BTreeSet::from_iter(places.map(|(topic, _)| &**topic))
     });
     if !old.offsets.is_empty() && !old.is_partial {

@@ -26,9 +26,7 @@ pub fn between(
     for file in after.groups.iter().chain(&after.nested_groups) {
         let mut group = Owner::Group(file.group_id.as_str().into()).compare(&mut found);
         match (
-            before
-                .file_of(&file.group_id)
-                .map(|old| old.content.loaded()),
+            before.file_of(&file.group_id).map(|old| old.content.loaded()),
             file.content.loaded(),
         ) {
             (Some(Some(old)), Some(new)) => of_offsets([old, new], &mut group),
@@ -46,11 +44,7 @@ pub fn between(
         BTreeSet::from_iter(lasting.map(|file| file.path.as_str()).filter(|_| are_whole))
     });
     for path in old.symmetric_difference(&new) {
-        let change = if new.contains(path) {
-            Change::New
-        } else {
-            Change::Gone
-        };
+        let change = if new.contains(path) { Change::New } else { Change::Gone };
         Owner::File((*path).into()).compare(&mut found).add(change);
     }
     found
@@ -73,19 +67,10 @@ fn of_assignment(
     } = new;
     let mut file = Owner::File("assignment.json".into()).compare(found);
     file.rises("controllerEpoch", [old.controller_epoch, *controller_epoch]);
-    file.rises(
-        "assignmentVersion",
-        [old.assignment_version, *assignment_version],
-    );
+    file.rises("assignmentVersion", [old.assignment_version, *assignment_version]);
     file.advances("generatedAt", [&old.generated_at, generated_at]);
     file.keeps_unknown([&old.extra, extra]);
-    for BrokerRow {
-        id,
-        health: _,
-        last_seen,
-        extra,
-    } in brokers
-    {
+    for BrokerRow { id, health: _, last_seen, extra } in brokers {
         let mut broker = Owner::Node(id.as_str().into()).compare(found);
         if let Some(former) = old.brokers.iter().find(|row| row.id == *id) {
             broker.advances("lastSeen", [&former.last_seen, last_seen]);
@@ -102,10 +87,7 @@ fn of_topics(assignments: [&Assignment; 2], found: &mut Vec<Difference>) {
     let [old, new] = assignments.map(|assignment| {
         let mut topics = BTreeMap::<&str, BTreeMap<_, _>>::new();
         for row in &assignment.partitions {
-            topics
-                .entry(&row.topic)
-                .or_default()
-                .insert(row.partition, row);
+            topics.entry(&row.topic).or_default().insert(row.partition, row);
         }
         topics
     });
@@ -119,14 +101,8 @@ fn of_topics(assignments: [&Assignment; 2], found: &mut Vec<Difference>) {
         if has_grown {
             topic.keeps("partitions", [Some(former.len()), Some(rows.len())]);
         }
-        for PartitionEntry {
-            topic: _,
-            partition: index,
-            broker: _,
-            epoch,
-            role,
-            extra,
-        } in rows.into_values()
+        for PartitionEntry { topic: _, partition: index, broker: _, epoch, role, extra } in
+            rows.into_values()
         {
             let mut partition = Owner::Partition(name.into(), (*index).into()).compare(found);
             match former.get(index) {
@@ -157,43 +133,26 @@ fn of_rollout([old, new]: [&Rollout; 2], found: &mut Vec<Difference>) {
     } = new;
     let mut set = Owner::StatefulSet.compare(found);
     set.rises("generation", [old.generation, *generation]);
-    set.rises(
-        "observedGeneration",
-        [old.observed_generation, *observed_generation],
-    );
+    set.rises("observedGeneration", [old.observed_generation, *observed_generation]);
     set.keeps("partition", [old.partition, *partition]);
 }
 
 fn of_offsets(files @ [old, new]: [&OffsetsFile; 2], group: &mut Comparison<'_>) {
     let OffsetsFile {
         offsets,
-        fence: Fence {
-            controller_epoch,
-            assignment_version,
-        },
+        fence: Fence { controller_epoch, assignment_version },
         stray_metadata: _,
         fence_at: _,
         anomalies: _,
     } = new;
-    group.rises(
-        "controller_epoch",
-        [old.fence.controller_epoch, *controller_epoch],
-    );
-    group.rises(
-        "assignment_version",
-        [old.fence.assignment_version, *assignment_version],
-    );
+    group.rises("controller_epoch", [old.fence.controller_epoch, *controller_epoch]);
+    group.rises("assignment_version", [old.fence.assignment_version, *assignment_version]);
     let mut has_new_key = false;
     for entry in offsets {
-        let at = old
-            .offsets
-            .binary_search_by(|former| former.key.cmp(&entry.key));
+        let at = old.offsets.binary_search_by(|former| former.key.cmp(&entry.key));
         match at.ok().and_then(|at| old.offsets.get(at)) {
             Some(former) if former.offset == entry.offset => {
-                group.keeps(
-                    "metadata",
-                    [former.metadata.as_ref(), entry.metadata.as_ref()],
-                );
+                group.keeps("metadata", [former.metadata.as_ref(), entry.metadata.as_ref()]);
             }
             Some(_) => {}
             None => has_new_key = true,
@@ -201,11 +160,7 @@ fn of_offsets(files @ [old, new]: [&OffsetsFile; 2], group: &mut Comparison<'_>)
     }
     if has_new_key {
         let topics = files.map(|file| {
-            BTreeSet::from_iter(
-                file.offsets
-                    .iter()
-                    .filter_map(|entry| Some(entry.place()?.0)),
-            )
+            BTreeSet::from_iter(file.offsets.iter().filter_map(|entry| Some(entry.place()?.0)))
         });
         group.has_no_new_topic(topics.each_ref());
     }
@@ -234,10 +189,8 @@ fn of_transactions(volumes: [&Volume; 2], are_whole: bool, found: &mut Vec<Diffe
         match old.get(id) {
             Some(former) => {
                 transaction.keeps("pid", [Some(former.producer_id), Some(*producer_id)]);
-                transaction.keeps(
-                    "transactionTimeoutMs",
-                    [Some(former.timeout_ms), Some(*timeout_ms)],
-                );
+                transaction
+                    .keeps("transactionTimeoutMs", [Some(former.timeout_ms), Some(*timeout_ms)]);
             }
             None if are_whole => transaction.add(Change::New),
             None => {}

@@ -138,12 +138,8 @@ impl<'a> Parser<'a> {
         if ahead.flat_object(scalars).is_some() && sink.flat(list, self.position, scalars) {
             *self = ahead;
         } else {
-            let row = self
-                .value()
-                .map_err(|error| error.inside(Step::Element(index)))?;
-            self.values = self
-                .values
-                .saturating_sub(sink.tree(list, usize_of(index), &row));
+            let row = self.value().map_err(|error| error.inside(Step::Element(index)))?;
+            self.values = self.values.saturating_sub(sink.tree(list, usize_of(index), &row));
         }
         Ok(!self.comma_or(b']', keys::JSON_EXPECTED_COMMA_OR_BRACKET)?)
     }
@@ -156,17 +152,8 @@ impl<'a> Parser<'a> {
             let key = self.plain_string()?;
             self.token(b':')?;
             let (at, is_string) = (self.position, self.peek() == Some(b'"'));
-            let text = if is_string {
-                self.plain_string()?
-            } else {
-                self.plain_integer()?
-            };
-            scalars.push(Scalar {
-                key,
-                at,
-                text,
-                is_string,
-            });
+            let text = if is_string { self.plain_string()? } else { self.plain_integer()? };
+            scalars.push(Scalar { key, at, text, is_string });
             if self.token(b',').is_none() {
                 return self.token(b'}');
             }

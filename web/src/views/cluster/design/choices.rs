@@ -76,13 +76,7 @@ fn setter(ChoicesProps { view, section }: &ChoicesProps, rule: &'static str) -> 
     Callback::from(move |variant| {
         on_navigate.emit(section.opening());
         on_navigate.emit(select_cell(None));
-        on_action.emit(
-            Edit::SetRule {
-                rule: rule.to_owned(),
-                variant,
-            }
-            .into(),
-        );
+        on_action.emit(Edit::SetRule { rule: rule.to_owned(), variant }.into());
         on_navigate.emit(Setting::Comparison(Some(Comparison::Rules)).into());
     })
 }
@@ -91,11 +85,7 @@ fn rule_field(props: &ChoicesProps, rule: &'static Rule) -> Html {
     let (view, is_faulty) = (&props.view, props.section == Section::Faulty);
     let selected = view.document.design().get(rule.id);
     let released = view.document.design().released();
-    let is_adopted = |variant| {
-        released
-            .with(rule.id, variant)
-            .is_some_and(|own| own.is_adopted())
-    };
+    let is_adopted = |variant| released.with(rule.id, variant).is_some_and(|own| own.is_adopted());
     let has_adopted = rule.variants.iter().copied().any(is_adopted);
     let is_offered =
         |(_, variant): &(usize, &'static str)| !is_adopted(variant) || selected == Some(variant);
@@ -110,9 +100,7 @@ fn rule_field(props: &ChoicesProps, rule: &'static Rule) -> Html {
         );
         let is_changed = is_selected && !is_own;
         let onchange = setter(props, rule.id).reform(move |_| variant.to_owned());
-        let example = view
-            .on_open
-            .reform(move |_| demonstration(rule.id, variant));
+        let example = view.on_open.reform(move |_| demonstration(rule.id, variant));
         let description =
             say(keys::DESIGN_DESCRIPTION).arg("variant", format!("{}-{variant}", rule.id));
         html! {

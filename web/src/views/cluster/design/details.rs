@@ -35,20 +35,12 @@ pub fn dialog(props: &ResultsProps, opened: Opened, on_close: Callback<()>) -> H
     let [_, real] = Table::labels();
     let (title, content) = match opened {
         Opened::Costs => (t(keys::DESIGN_ALL_COSTS), costs(props, comparison)),
-        Opened::Guarantees => (
-            t(keys::DESIGN_ALL_GUARANTEES),
-            guarantees(props, comparison),
-        ),
+        Opened::Guarantees => (t(keys::DESIGN_ALL_GUARANTEES), guarantees(props, comparison)),
         Opened::Upgrade => (word(core::REVIEW_UPGRADE), paragraphs(upgrade.collect())),
         Opened::Limits => (
             t(keys::DESIGN_LIMITS),
             paragraphs(
-                comparison
-                    .limits
-                    .iter()
-                    .chain(upgrade)
-                    .chain(&comparison.searched)
-                    .collect(),
+                comparison.limits.iter().chain(upgrade).chain(&comparison.searched).collect(),
             ),
         ),
         Opened::RealRuns => (tell(&real), paragraphs(vec![&Table::real_details()])),
@@ -60,14 +52,8 @@ pub fn dialog(props: &ResultsProps, opened: Opened, on_close: Callback<()>) -> H
 /// The counterexample that the URL names, once it is known.
 pub fn counterexample(ResultsProps { view, .. }: &ResultsProps) -> Option<Html> {
     let (design, id) = view.options.get(COUNTEREXAMPLE)?.split_once(':')?;
-    let found = with_review(&view.document, |review| {
-        review.counterexample(id, design == "kaas")
-    })?;
-    Some(counterexample_dialog(
-        &found,
-        Html::default(),
-        view.on_navigate.reform(|()| show(None)),
-    ))
+    let found = with_review(&view.document, |review| review.counterexample(id, design == "kaas"))?;
+    Some(counterexample_dialog(&found, Html::default(), view.on_navigate.reform(|()| show(None))))
 }
 
 const fn show(counterexample: Option<String>) -> Navigation {
@@ -92,17 +78,10 @@ fn costs(props: &ResultsProps, comparison: &Comparison) -> Html {
 }
 
 fn event_rows(props: &ResultsProps, rows: &EventRows, sides: usize) -> Html {
-    let (shown, event) = (
-        Vec::from_iter(rows.rows.iter().filter(|row| row.is_shown)),
-        rows.event,
-    );
-    let (title, play) = (
-        tell(&rows.title),
-        props.play(move |review| review.script(event).cloned()),
-    );
-    let label = say(keys::DESIGN_WATCH_EVENT)
-        .arg("event", title.clone())
-        .text();
+    let (shown, event) = (Vec::from_iter(rows.rows.iter().filter(|row| row.is_shown)), rows.event);
+    let (title, play) =
+        (tell(&rows.title), props.play(move |review| review.script(event).cloned()));
+    let label = say(keys::DESIGN_WATCH_EVENT).arg("event", title.clone()).text();
     let mut heading = Some(html! {
         <th scope="rowgroup" rowspan={shown.len().max(1).to_string()}>
             <span>{ title }</span>{ " " }
@@ -163,23 +142,11 @@ fn guarantees(props: &ResultsProps, comparison: &Comparison) -> Html {
 /// Side 0 is kaas.
 fn guarantee(props: &ResultsProps, row: &GuaranteeRow, side: usize) -> Html {
     let (verdict, is_of_kaas) = (&row.verdicts[side], side == 0);
-    let name = format!(
-        "{}:{}",
-        if is_of_kaas { "kaas" } else { "design" },
-        verdict.invariant
-    );
+    let name = format!("{}:{}", if is_of_kaas { "kaas" } else { "design" }, verdict.invariant);
     let onclick = (props.view.on_navigate).reform(move |_| show(Some(name.clone())));
-    let key = if is_of_kaas {
-        keys::DESIGN_HOW_KAAS
-    } else {
-        keys::DESIGN_HOW_OWN
-    };
+    let key = if is_of_kaas { keys::DESIGN_HOW_KAAS } else { keys::DESIGN_HOW_OWN };
     let label = say(key).arg("guarantee", tell(&verdict.sentence)).text();
-    let trend = if verdict.steps.is_empty() {
-        Trend::Better
-    } else {
-        Trend::Worse
-    };
+    let trend = if verdict.steps.is_empty() { Trend::Better } else { Trend::Worse };
     html! {
         <>
             { judged(trend, &row.states[side], row.cause.as_ref().filter(|_| !is_of_kaas)) }

@@ -36,10 +36,7 @@ pub fn rule_labels(rule: &str) -> (String, Vec<(String, String)>) {
     let variants = find_rule(rule).into_iter().flat_map(|rule| rule.variants);
     let variants = variants.map(|id| ((*id).to_owned(), choice_label(rule, id)));
     let title = rule_title(rule);
-    (
-        title.trim_end_matches(['?', '？']).to_owned(),
-        variants.collect(),
-    )
+    (title.trim_end_matches(['?', '？']).to_owned(), variants.collect())
 }
 
 /// The page's names of a rule or timer and its value, or their ids if it has none.
@@ -48,10 +45,7 @@ pub fn quoted_labels(rule: &str, variant: &str) -> [String; 2] {
     let known = variants.into_iter().find(|(id, _)| *id == variant);
     let timer = TIMERS.into_iter().find(|id| *id == rule).map(|rule| {
         let value = variant.to_owned();
-        [
-            t(keys::DESIGN_TIMERS),
-            tell(&DesignChange { rule, value }.name()),
-        ]
+        [t(keys::DESIGN_TIMERS), tell(&DesignChange { rule, value }.name())]
     });
     match known.map(|(_, label)| [title, label]).or(timer) {
         Some(labels) => labels.map(|text| format!("“{text}”")),

@@ -50,14 +50,9 @@ pub fn DesignView(props: &ClusterViewProps) -> Html {
     use_effect_with((), |()| {
         dom::focus(".design-choices");
         // A phone can have been scrolled to the button that opens this view.
-        dom::find(".design-choices > .link")
-            .iter()
-            .for_each(dom::bring_into_view);
+        dom::find(".design-choices > .link").iter().for_each(dom::bring_into_view);
     });
-    let (review, section) = (
-        use_review(document),
-        Section::open(&props.options, document),
-    );
+    let (review, section) = (use_review(document), Section::open(&props.options, document));
     let choices = html! { <Choices view={props.clone()} {section} /> };
     let example = (props.on_navigate).reform(|_| Navigation::Present(Some(WORKED_EXAMPLE)));
     html! {

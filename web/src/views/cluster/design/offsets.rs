@@ -18,10 +18,8 @@ pub fn table(props: &ResultsProps, selected: &Outcome, on_open: &Callback<Option
     let class = |index: usize| classes!((index > 0 && index == table.chosen).then_some("chosen"));
     let cell = |situation: Situation, (index, column): (usize, &Column)| {
         let outcome = column.outcome(situation)?;
-        let onchange = props
-            .view
-            .on_navigate
-            .reform(move |_| select_cell(Some((situation, index))));
+        let onchange =
+            props.view.on_navigate.reform(move |_| select_cell(Some((situation, index))));
         let label = [situation.title(), table.heading(index), outcome.qualified()]
             .map(|text| tell(&text))
             .join(", ");
@@ -58,10 +56,7 @@ pub fn table(props: &ResultsProps, selected: &Outcome, on_open: &Callback<Option
 pub fn events(props: &ResultsProps, selected: &Outcome, picture: &Same<Picture>) -> Html {
     let (comparison, situation) = (&props.review.comparison, selected.situation);
     let is_played = |event: Event| {
-        comparison
-            .events
-            .iter()
-            .any(|own| own.event == event && own.problem.is_none())
+        comparison.events.iter().any(|own| own.event == event && own.problem.is_none())
     };
     // The cluster plays the document's design beside kaas, and no other repair.
     let design = props.view.document.design();

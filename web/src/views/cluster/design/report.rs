@@ -21,28 +21,19 @@ impl Shown {
     /// The lines below the figure.
     pub fn lines(&self) -> &[Line] {
         let [of_offsets, of_placement] = &self.review.comparison.lines;
-        if self.is_of_offsets {
-            of_offsets
-        } else {
-            of_placement
-        }
+        if self.is_of_offsets { of_offsets } else { of_placement }
     }
 
     fn pictures(&self) -> Vec<Picture> {
         let table = &self.review.comparison.table;
         let table = self.is_of_offsets.then(|| Picture::Repairs(table.clone()));
-        table
-            .into_iter()
-            .chain(self.picture.as_deref().cloned())
-            .collect()
+        table.into_iter().chain(self.picture.as_deref().cloned()).collect()
     }
 }
 
 impl Report for Shown {
     fn markdown(&self) -> String {
-        self.review
-            .comparison
-            .markdown(3, &self.pictures(), locale())
+        self.review.comparison.markdown(3, &self.pictures(), locale())
     }
 
     fn entries(&self) -> Vec<Entry> {

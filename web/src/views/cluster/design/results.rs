@@ -64,36 +64,27 @@ pub fn link(text: String, label: Option<String>, onclick: Callback<MouseEvent>) 
 #[component]
 pub fn Results(props: &ResultsProps) -> Html {
     let (view, review) = (&props.view, &props.review);
-    let (comparison, selection) = (
-        &review.comparison,
-        Selection::of(&view.options, &view.document),
-    );
+    let (comparison, selection) =
+        (&review.comparison, Selection::of(&view.options, &view.document));
     let opened = use_state_eq(|| None);
     let on_open = use_callback(opened.setter(), |details, opened| opened.set(details));
     let outcome = selection.outcome(&comparison.table).cloned();
-    let events = use_memo(outcome.clone(), |outcome| {
-        Picture::of_outcome(outcome.as_ref()?).map(Same::new)
-    });
+    let events =
+        use_memo(outcome.clone(), |outcome| Picture::of_outcome(outcome.as_ref()?).map(Same::new));
     let population = selection.shares().filter(|_| review.has_clusters);
-    let (shares, is_pending) = use_background(
-        (view.document.clone(), population),
-        async |(document, population), _| {
+    let (shares, is_pending) =
+        use_background((view.document.clone(), population), async |(document, population), _| {
             let shares =
                 population.and_then(|wanted| with_review(document, |review| review.shares(wanted)));
             Ok(shares.map(|shares| Same::new(Picture::Shares(shares))))
-        },
-    );
+        });
     let shares = shares.and_then(|shares| Option::clone(&*shares.ok()?));
     let is_of_offsets = selection.section == Section::Offsets;
     let title = (comparison.conclusion.as_ref()).map_or_else(|| t(keys::DESIGN_COMPARING), tell);
     let is_busy = !review.is_complete() && review.error.is_none();
     let shown = Rc::new(Shown {
         review: review.clone(),
-        picture: if is_of_offsets {
-            (*events).clone()
-        } else {
-            shares.clone()
-        },
+        picture: if is_of_offsets { (*events).clone() } else { shares.clone() },
         is_of_offsets,
     });
     let lines = shown.lines();
@@ -127,25 +118,14 @@ pub fn Results(props: &ResultsProps) -> Html {
 }
 
 fn placement(props: &ResultsProps, picture: &Same<Picture>, is_outdated: bool) -> Option<Html> {
-    let Picture::Shares(Shares {
-        title,
-        population,
-        populations,
-        event,
-        ..
-    }) = &**picture
-    else {
+    let Picture::Shares(Shares { title, population, populations, event, .. }) = &**picture else {
         return None;
     };
-    let (all, names): (Vec<_>, Vec<_>) = populations
-        .iter()
-        .map(|(own, name)| (*own, tell(name)))
-        .unzip();
+    let (all, names): (Vec<_>, Vec<_>) =
+        populations.iter().map(|(own, name)| (*own, tell(name))).unzip();
     let (selected, event) = (all.iter().position(|own| own == population)?, *event);
-    let on_select = props
-        .view
-        .on_navigate
-        .reform(move |index: usize| select_population(all[index]));
+    let on_select =
+        props.view.on_navigate.reform(move |index: usize| select_population(all[index]));
     Some(html! {
         <section class="card design-figure" aria-busy={is_outdated.to_string()}>
             <div class="row">

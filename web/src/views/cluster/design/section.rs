@@ -53,10 +53,7 @@ impl Section {
 
     pub fn rules(self) -> Vec<&'static Rule> {
         let is_about_offsets = |rule: &&Rule| {
-            let mut designs = rule
-                .variants
-                .iter()
-                .filter_map(|own| Rules::only(rule.id, own));
+            let mut designs = rule.variants.iter().filter_map(|own| Rules::only(rule.id, own));
             designs.any(|design| design.changes_offsets())
         };
         let (offsets, mut placement): (Vec<&Rule>, _) =

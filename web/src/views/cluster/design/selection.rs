@@ -30,9 +30,7 @@ impl Selection {
 
     /// The selected cell, or else the one that says most about the design.
     pub fn outcome(self, table: &Table) -> Option<&Outcome> {
-        let selected = self
-            .cell
-            .and_then(|(row, column)| table.columns.get(column)?.outcome(row));
+        let selected = self.cell.and_then(|(row, column)| table.columns.get(column)?.outcome(row));
         selected.or_else(|| table.main_outcome())
     }
 
@@ -48,9 +46,5 @@ pub fn select_cell(cell: Option<(Situation, usize)>) -> Navigation {
 }
 
 pub fn select_population(population: Population) -> Navigation {
-    Navigation::SetOption(
-        View::Cluster,
-        POPULATION,
-        Some(<&str>::from(population).to_owned()),
-    )
+    Navigation::SetOption(View::Cluster, POPULATION, Some(<&str>::from(population).to_owned()))
 }

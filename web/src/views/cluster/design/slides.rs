@@ -25,14 +25,9 @@ pub fn PresentReview(props: &ReviewProps) -> Html {
     let selection = Selection::of(&props.route.options(View::Cluster), &props.document);
     let slides = use_memo((review.clone(), selection), |(review, selection)| {
         let comparison = review.is_complete().then_some(&review.comparison)?;
-        let slides = review_slides(
-            comparison,
-            selection.outcome(&comparison.table)?,
-            selection.shares(),
-        );
-        let titled = props
-            .document
-            .with_title(|locale| say(keys::DESIGN_RESULTS).text_in(locale));
+        let slides =
+            review_slides(comparison, selection.outcome(&comparison.table)?, selection.shares());
+        let titled = props.document.with_title(|locale| say(keys::DESIGN_RESULTS).text_in(locale));
         Some(titled.apply(DocumentAction::SetWalkthrough(slides)))
     });
     let error = match &*slides {

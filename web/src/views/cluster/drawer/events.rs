@@ -42,11 +42,7 @@ pub struct EventsProps {
 /// Lists the whole run. Events after the position are dimmed, and a click goes to any of them.
 #[component]
 pub fn Events(props: &EventsProps) -> Html {
-    let EventsProps {
-        tab,
-        search,
-        on_search,
-    } = props;
+    let EventsProps { tab, search, on_search } = props;
     let found = use_memo(
         (tab.playback(), tab.selection.clone(), search.clone()),
         |(playback, selection, search)| find(&playback.0, selection.as_ref(), search),
@@ -58,14 +54,9 @@ pub fn Events(props: &EventsProps) -> Html {
         Callback::from(move |index: usize| row(&tab, found[index]))
     };
     let Search { filter, text } = search.clone();
-    let on_select = on_search.reform(move |filter| Search {
-        filter,
-        text: text.clone(),
-    });
-    let oninput = on_search.reform(move |event: InputEvent| Search {
-        filter,
-        text: dom::value(&event),
-    });
+    let on_select = on_search.reform(move |filter| Search { filter, text: text.clone() });
+    let oninput =
+        on_search.reform(move |event: InputEvent| Search { filter, text: dom::value(&event) });
     html! {
         <>
             <div class="drawer-tools">
@@ -104,8 +95,7 @@ fn find(playback: &Playback, selection: Option<&Selection>, search: &Search) -> 
         (playback.events_before(frames - 1)..playback.events_before(frames))
             .map(move |index| (frames, index))
     });
-    all.filter(|(_, index)| matches(&playback.events()[*index]))
-        .collect()
+    all.filter(|(_, index)| matches(&playback.events()[*index])).collect()
 }
 
 fn row(tab: &TabProps, (frames, index): (u32, usize)) -> Html {
@@ -114,8 +104,7 @@ fn row(tab: &TabProps, (frames, index): (u32, usize)) -> Html {
     let onclick = {
         let (tab, group) = (tab.clone(), event.group.clone());
         move |_| {
-            tab.on_action
-                .emit(DocumentAction::SeekFrame(tab.flavor, frames));
+            tab.on_action.emit(DocumentAction::SeekFrame(tab.flavor, frames));
             if let (Some(group), None) = (&group, &tab.selection) {
                 tab.on_select.emit(Some(Selection::Group(group.clone())));
             }

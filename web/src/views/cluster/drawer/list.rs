@@ -35,10 +35,7 @@ pub fn List(props: &ListProps) -> Html {
             let height = frame.query_selector("li").ok()??.client_height().max(1);
             if let Some(top) = reveal.map(|row| row as i32 * height) {
                 frame.set_scroll_top(
-                    frame
-                        .scroll_top()
-                        .max(top + height - frame.client_height())
-                        .min(top),
+                    frame.scroll_top().max(top + height - frame.client_height()).min(top),
                 );
             }
             row_px.set(height as usize);

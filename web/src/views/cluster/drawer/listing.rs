@@ -23,16 +23,14 @@ pub fn GroupList(tab: &TabProps) -> Html {
     let search = use_state_eq(String::new);
     let running = || listing.brokers.iter().map(|(id, _)| id);
     let broker = running().find(|id| ***id == **chosen).cloned();
-    let lines = use_memo(
-        (simulation, broker.clone(), search.to_lowercase()),
-        |(_, broker, search)| {
+    let lines =
+        use_memo((simulation, broker.clone(), search.to_lowercase()), |(_, broker, search)| {
             let groups = listing.groups.iter().filter(|(group, on)| {
                 broker.as_ref().is_none_or(|id| on.contains(id))
                     && group.to_lowercase().contains(search)
             });
             groups.map(|(group, _)| group.clone()).collect::<Vec<_>>()
-        },
-    );
+        });
     let count = lines.len();
     let options = [(String::new(), t(keys::DRAWER_ALL_BROKERS))]
         .into_iter()
@@ -42,12 +40,7 @@ pub fn GroupList(tab: &TabProps) -> Html {
         let (tab, listing, lines) = (tab.clone(), listing.clone(), lines.clone());
         Callback::from(move |index: usize| row(&tab, &lines[index], &listing.groups[&lines[index]]))
     };
-    let unlisted = tab
-        .run()
-        .scene()
-        .groups
-        .len()
-        .saturating_sub(listing.groups.len());
+    let unlisted = tab.run().scene().groups.len().saturating_sub(listing.groups.len());
     html! {
         <>
             <div class="drawer-tools">

@@ -59,11 +59,9 @@ pub fn Drawer(props: &DrawerProps) -> Html {
 #[hook]
 fn use_focus(is_open: bool) {
     let was_open = use_mut_ref(|| is_open);
-    use_effect_with(is_open, move |is_open| {
-        match (was_open.replace(*is_open), is_open) {
-            (false, true) => dom::focus(".drawer [role=tab][aria-selected=true]"),
-            (true, false) => dom::restore_focus(dom::find(".drawer-toggle")),
-            _ => {}
-        }
+    use_effect_with(is_open, move |is_open| match (was_open.replace(*is_open), is_open) {
+        (false, true) => dom::focus(".drawer [role=tab][aria-selected=true]"),
+        (true, false) => dom::restore_focus(dom::find(".drawer-toggle")),
+        _ => {}
     });
 }

@@ -65,67 +65,56 @@ pub fn event_sentence(event: &Event, flavor: Flavor) -> Say {
         Kind::GroupGained { from, .. } => say(keys::EVENT_GROUP_GAINED).name("from", &broker(from)),
         Kind::GroupRemoved if event.deletes_group() => say(keys::EVENT_GROUP_DELETED),
         Kind::GroupRemoved => say(keys::EVENT_GROUP_REPLACED),
-        Kind::GroupLoaded { state, generation } => say(keys::EVENT_GROUP_LOADED)
-            .arg("state", state)
-            .arg("generation", generation),
+        Kind::GroupLoaded { state, generation } => {
+            say(keys::EVENT_GROUP_LOADED).arg("state", state).arg("generation", generation)
+        }
         Kind::OffsetsLeaderChanged { partitions, to } => say(keys::EVENT_PARTITION_LEADER)
             .count("count", partitions.len())
             .name("to", &broker(to)),
-        Kind::TopicChanged { topic, partitions } => say(keys::EVENT_TOPIC)
-            .name("topic", topic)
-            .count("count", *partitions),
+        Kind::TopicChanged { topic, partitions } => {
+            say(keys::EVENT_TOPIC).name("topic", topic).count("count", *partitions)
+        }
 
         Kind::JoinRefused => response(Some(ApiKey::JoinGroup), ErrorCode::NotCoordinator),
         Kind::Answered { api, error, .. } => response(*api, *error),
         Kind::Parked { api, .. } => say(keys::EVENT_DEFERRED).arg("api", api),
         Kind::RequestForgotten { api, .. } => say(keys::EVENT_REQUEST_DROPPED).arg("api", api),
-        Kind::StateChanged {
-            from,
-            to,
-            generation,
-        } => say(transition_key(*from, *to))
+        Kind::StateChanged { from, to, generation } => say(transition_key(*from, *to))
             .arg("from", from)
             .arg("to", to)
             .arg("generation", generation),
         Kind::MemberIdGiven { member } => say(keys::EVENT_MEMBER_ID).name("member", member),
         Kind::MemberAdded { member } => say(keys::EVENT_MEMBER_ADDED).name("member", member),
-        Kind::MemberReplaced { old, member } => say(keys::EVENT_MEMBER_REPLACED)
-            .name("old", old)
-            .name("member", member),
+        Kind::MemberReplaced { old, member } => {
+            say(keys::EVENT_MEMBER_REPLACED).name("old", old).name("member", member)
+        }
         Kind::MemberRemoved { member } => say(keys::EVENT_MEMBER_REMOVED).name("member", member),
         Kind::LeaderChosen { member } => say(keys::EVENT_LEADER).name("member", member),
         Kind::ProtocolChosen { protocol } => say(keys::EVENT_PROTOCOL).name("protocol", protocol),
         Kind::JoinPhaseEnds { by } => say(keys::EVENT_JOIN_DEADLINE).arg("time", ui::clock(*by)),
         Kind::RoundWithoutTimer => say(keys::EVENT_NO_DEADLINE),
         Kind::GroupEpochBumped { epoch } => say(keys::EVENT_GROUP_EPOCH).arg("epoch", epoch),
-        Kind::TargetAssigned { epoch, assignor } => say(keys::EVENT_TARGET_ASSIGNED)
-            .arg("epoch", epoch)
-            .arg("assignor", assignor),
-        Kind::MemberReconciled {
-            member, revoking, ..
-        } if !revoking.is_empty() => say(keys::EVENT_MUST_REVOKE)
-            .name("member", member)
-            .count("count", revoking.len()),
-        Kind::MemberReconciled {
-            member,
-            epoch,
-            state,
-            partitions,
-            ..
-        } => say(keys::EVENT_RECONCILED)
-            .name("member", member)
-            .arg("epoch", epoch)
-            .arg("state", state)
-            .count("count", partitions.len()),
+        Kind::TargetAssigned { epoch, assignor } => {
+            say(keys::EVENT_TARGET_ASSIGNED).arg("epoch", epoch).arg("assignor", assignor)
+        }
+        Kind::MemberReconciled { member, revoking, .. } if !revoking.is_empty() => {
+            say(keys::EVENT_MUST_REVOKE).name("member", member).count("count", revoking.len())
+        }
+        Kind::MemberReconciled { member, epoch, state, partitions, .. } => {
+            say(keys::EVENT_RECONCILED)
+                .name("member", member)
+                .arg("epoch", epoch)
+                .arg("state", state)
+                .count("count", partitions.len())
+        }
         Kind::StaticMemberLeft { member } => say(keys::EVENT_STATIC_LEFT).name("member", member),
-        Kind::RegexResolved { regex, topics } => say(keys::EVENT_REGEX_RESOLVED)
-            .name("regex", regex)
-            .count("count", topics.len()),
+        Kind::RegexResolved { regex, topics } => {
+            say(keys::EVENT_REGEX_RESOLVED).name("regex", regex).count("count", topics.len())
+        }
         Kind::GroupConverted { to } => say(keys::EVENT_GROUP_CONVERTED).arg("type", to),
-        Kind::OffsetsStored {
-            offsets,
-            producer: None,
-        } => with_offsets(keys::EVENT_OFFSETS_STORED, offsets),
+        Kind::OffsetsStored { offsets, producer: None } => {
+            with_offsets(keys::EVENT_OFFSETS_STORED, offsets)
+        }
         Kind::OffsetsStored { offsets, .. } => with_offsets(keys::EVENT_OFFSETS_PENDING, offsets),
         Kind::OffsetsRemoved { offsets } => {
             say(keys::EVENT_OFFSETS_REMOVED).count("count", offsets.len())
@@ -139,15 +128,9 @@ pub fn event_sentence(event: &Event, flavor: Flavor) -> Say {
             say(keys::EVENT_TRANSACTION_DROPPED)
         }
         Kind::TransactionEnded { .. } => say(keys::EVENT_TRANSACTION_ABORTED),
-        Kind::TransactionChanged {
-            transaction,
-            from,
-            to,
-            ..
-        } => say(keys::EVENT_TRANSACTION)
-            .name("id", transaction)
-            .arg("from", from)
-            .arg("to", to),
+        Kind::TransactionChanged { transaction, from, to, .. } => {
+            say(keys::EVENT_TRANSACTION).name("id", transaction).arg("from", from).arg("to", to)
+        }
 
         Kind::ClientFenced => say(keys::EVENT_FENCED),
         Kind::ClientPaused => say(keys::EVENT_STALLED),
@@ -164,17 +147,12 @@ pub fn event_sentence(event: &Event, flavor: Flavor) -> Say {
             .arg("api", api)
             .arg("error", error),
         Kind::ClientJoined { generation, leads } => {
-            let key = if *leads {
-                keys::EVENT_JOINED_AS_LEADER
-            } else {
-                keys::EVENT_JOINED
-            };
+            let key = if *leads { keys::EVENT_JOINED_AS_LEADER } else { keys::EVENT_JOINED };
             say(key).arg("generation", generation)
         }
-        Kind::ClientStateChanged { from, to, epoch } => say(keys::EVENT_CLIENT_STATE)
-            .arg("from", from)
-            .arg("to", to)
-            .arg("epoch", epoch),
+        Kind::ClientStateChanged { from, to, epoch } => {
+            say(keys::EVENT_CLIENT_STATE).arg("from", from).arg("to", to).arg("epoch", epoch)
+        }
         Kind::ClientMisconfigured { setting, .. } => {
             say(keys::EVENT_MISCONFIGURED).arg("setting", setting)
         }
@@ -193,24 +171,17 @@ pub fn event_sentence(event: &Event, flavor: Flavor) -> Say {
 
 /// Names the first offset and counts all of them.
 fn with_offsets(key: Key, offsets: &[PartitionOffset]) -> Say {
-    let first = offsets.first().and_then(|first| {
-        Some(format!(
-            "{}/{} = {}",
-            first.topic, first.partition, first.offset?
-        ))
-    });
-    say(key)
-        .count("count", offsets.len())
-        .name("first", &first.unwrap_or_default())
+    let first = offsets
+        .first()
+        .and_then(|first| Some(format!("{}/{} = {}", first.topic, first.partition, first.offset?)));
+    say(key).count("count", offsets.len()).name("first", &first.unwrap_or_default())
 }
 
 fn response(api: Option<ApiKey>, error: ErrorCode) -> Say {
     match (api, error) {
         (None, _) => say(keys::EVENT_CONNECTION_CLOSED),
         (Some(api), ErrorCode::None) => say(keys::EVENT_SUCCEEDED).arg("api", api),
-        (Some(api), _) => say(keys::EVENT_ERROR_RETURNED)
-            .arg("api", api)
-            .arg("error", error),
+        (Some(api), _) => say(keys::EVENT_ERROR_RETURNED).arg("api", api).arg("error", error),
     }
 }
 
@@ -219,18 +190,16 @@ pub fn cause_text(cause: &Cause) -> String {
     match cause {
         Cause::Command => t(keys::EVENT_CAUSE_COMMAND),
         Cause::Recompute { version } | Cause::Applied { version } => {
-            say(keys::EVENT_CAUSE_ASSIGNMENT)
-                .arg("version", format!("v{version}"))
-                .text()
+            say(keys::EVENT_CAUSE_ASSIGNMENT).arg("version", format!("v{version}")).text()
         }
         Cause::AliveSetChanged => t(keys::EVENT_CAUSE_BROKERS),
         Cause::BecameController => t(keys::EVENT_CAUSE_CONTROLLER),
         Cause::TopicEvent => t(keys::EVENT_CAUSE_TOPIC),
         Cause::FileRead => t(keys::EVENT_CAUSE_POLL),
         Cause::Join => t(keys::EVENT_CAUSE_JOIN),
-        Cause::Request { request } => say(keys::EVENT_CAUSE_REQUEST)
-            .name("request", request)
-            .text(),
+        Cause::Request { request } => {
+            say(keys::EVENT_CAUSE_REQUEST).name("request", request).text()
+        }
         Cause::Timer { timer } => timer_name(*timer),
     }
 }
@@ -242,9 +211,7 @@ pub fn timer_name(timer: Timer) -> String {
 
 /// A duration in seconds, without trailing zeros.
 pub fn duration(ms: u64) -> String {
-    say(keys::DRAWER_SECONDS)
-        .arg("seconds", exact_seconds(ms))
-        .text()
+    say(keys::DRAWER_SECONDS).arg("seconds", exact_seconds(ms)).text()
 }
 
 /// A transition that only KIP-848 groups have counts epochs, not generations.

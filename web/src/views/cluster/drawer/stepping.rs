@@ -38,9 +38,8 @@ impl StepUnit {
             ),
             Self::Version => {
                 let run = session.primary();
-                let next = version_positions(session)
-                    .into_iter()
-                    .find(|frames| *frames > run.position());
+                let next =
+                    version_positions(session).into_iter().find(|frames| *frames > run.position());
                 next.map_or(DocumentAction::SeekTime(session.end()), |frames| {
                     DocumentAction::SeekFrame(run.flavor(), frames)
                 })
@@ -54,9 +53,8 @@ impl StepUnit {
             Self::Action => DocumentAction::SeekAction(session.actions_started().saturating_sub(1)),
             Self::Version => {
                 let run = session.primary();
-                let previous = version_positions(session)
-                    .into_iter()
-                    .rfind(|frames| *frames < run.position());
+                let previous =
+                    version_positions(session).into_iter().rfind(|frames| *frames < run.position());
                 DocumentAction::SeekFrame(run.flavor(), previous.unwrap_or_default())
             }
         }
@@ -67,10 +65,7 @@ impl StepUnit {
 fn version_positions(session: &Session) -> Vec<u32> {
     let mut changes: Vec<_> = session.primary().playback().assignments().iter().collect();
     changes.dedup_by_key(|change| {
-        change
-            .file
-            .as_ref()
-            .map(|file| file.assignment().assignment_version)
+        change.file.as_ref().map(|file| file.assignment().assignment_version)
     });
     changes.iter().map(|change| change.frames).collect()
 }

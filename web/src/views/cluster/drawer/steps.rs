@@ -27,9 +27,7 @@ pub fn Steps(tab: &TabProps) -> Html {
         .map(|(_, index)| *index);
     let playback = tab.playback();
     let on_edit = setter(&edited).reform(move |index: usize| Some((playback.clone(), index)));
-    let skipped = use_memo((tab.playback(), document.runs().len()), |_| {
-        skipped(document)
-    });
+    let skipped = use_memo((tab.playback(), document.runs().len()), |_| skipped(document));
     let moves = use_memo((tab.playback(), document.runs().len()), |_| moves(document));
     let row = {
         let tab = tab.clone();
@@ -71,10 +69,8 @@ fn moves(session: &Session) -> Vec<(usize, String)> {
         let mut counts: BTreeMap<usize, usize> = BTreeMap::new();
         for turnover in inspect::turnovers(run.playback()) {
             let frames = &run.playback().frames()[..turnover.position as usize];
-            if let Some(action) = frames
-                .iter()
-                .rev()
-                .find_map(|frame| run.action_of_step(frame.step?))
+            if let Some(action) =
+                frames.iter().rev().find_map(|frame| run.action_of_step(frame.step?))
             {
                 *counts.entry(action).or_default() += turnover.gained.values().sum::<usize>();
             }
@@ -105,10 +101,8 @@ fn row(
         || t(keys::DRAWER_INITIAL_STATE),
         |action| tell(&tab.document.label(&action.kind)),
     );
-    let reason = skipped
-        .iter()
-        .find(|(own, _)| Some(*own) == index)
-        .map(|(_, reason)| reason.clone());
+    let reason =
+        skipped.iter().find(|(own, _)| Some(*own) == index).map(|(_, reason)| reason.clone());
     let button = |key, onclick: Callback<MouseEvent>| {
         html! {
             <button type="button" class="btn small ghost" aria-label={format!("{}: {label}", t(key))} {onclick}>{ t(key) }</button>
@@ -178,12 +172,8 @@ fn StepEditor(props: &StepEditorProps) -> Html {
     let error = use_state(|| None);
     let submit = |field: &UseStateHandle<String>,
                   parse: fn(usize, &str) -> Result<Edit, String>| {
-        let (tab, field, error, on_close) = (
-            props.tab.clone(),
-            field.clone(),
-            error.setter(),
-            props.on_close.clone(),
-        );
+        let (tab, field, error, on_close) =
+            (props.tab.clone(), field.clone(), error.setter(), props.on_close.clone());
         move |event: SubmitEvent| {
             event.prevent_default();
             match parse(index, &field).and_then(|edit| tab.document.check(&edit).map(|()| edit)) {
@@ -214,24 +204,18 @@ fn StepEditor(props: &StepEditorProps) -> Html {
 }
 
 fn moved(index: usize, seconds: &str) -> Result<Edit, String> {
-    let seconds = seconds
-        .trim()
-        .parse::<f64>()
-        .ok()
-        .filter(|seconds| seconds.is_finite() && *seconds >= 0.0);
+    let seconds =
+        seconds.trim().parse::<f64>().ok().filter(|seconds| seconds.is_finite() && *seconds >= 0.0);
     let at = (seconds.ok_or_else(|| t(keys::DRAWER_INVALID_TIME))? * 1000.0).round() as u64;
     Ok(Edit::MoveAction { index, at })
 }
 
 fn replaced(index: usize, text: &str) -> Result<Edit, String> {
     let value = json::parse(text).map_err(|error| {
-        let position = say(keys::REQUESTS_POSITION)
-            .count("line", error.line)
-            .count("column", error.column);
+        let position =
+            say(keys::REQUESTS_POSITION).count("line", error.line).count("column", error.column);
         format!("{} {}", tell(&error.message), position.text())
     })?;
-    let steps = value
-        .as_array()
-        .map_or_else(|| vec![value.clone()], <[Json]>::to_vec);
+    let steps = value.as_array().map_or_else(|| vec![value.clone()], <[Json]>::to_vec);
     Ok(Edit::ReplaceAction { index, steps })
 }

@@ -74,9 +74,7 @@ pub struct TabProps {
 
 impl TabProps {
     pub fn run(&self) -> &Run {
-        self.document
-            .run(self.flavor)
-            .unwrap_or(self.document.primary())
+        self.document.run(self.flavor).unwrap_or(self.document.primary())
     }
 
     pub fn playback(&self) -> SameArc<Playback> {
@@ -119,10 +117,7 @@ pub fn OpenDrawer(props: &OpenDrawerProps) -> Html {
     let system = use_state_eq(|| 0);
     let is_tall = use_state_eq(|| false);
     let runs = drawer.document.runs();
-    let flavor = runs
-        .get(*system)
-        .unwrap_or(drawer.document.primary())
-        .flavor();
+    let flavor = runs.get(*system).unwrap_or(drawer.document.primary()).flavor();
     let has_switch = runs.len() > 1 && props.tab != DrawerTab::Steps;
     let actions = html! {
         <>
@@ -155,40 +150,20 @@ pub fn OpenDrawer(props: &OpenDrawerProps) -> Html {
 }
 
 fn content(props: &OpenDrawerProps, flavor: Flavor) -> Html {
-    let DrawerProps {
-        document,
-        on_action,
-        selection,
-        on_select,
-        ..
-    } = props.drawer.clone();
-    let tab = TabProps {
-        document,
-        flavor,
-        selection,
-        on_action,
-        on_select,
-    };
+    let DrawerProps { document, on_action, selection, on_select, .. } = props.drawer.clone();
+    let tab = TabProps { document, flavor, selection, on_action, on_select };
     let inputs = props.inputs.clone();
     match props.tab {
         DrawerTab::Steps => html! { <steps::Steps ..tab /> },
         DrawerTab::Lists => html! { <listing::GroupList ..tab /> },
         DrawerTab::Events => {
-            let on_search = Callback::from(move |search| {
-                inputs.set(Inputs {
-                    search,
-                    ..(*inputs).clone()
-                })
-            });
+            let on_search =
+                Callback::from(move |search| inputs.set(Inputs { search, ..(*inputs).clone() }));
             html! { <events::Events {tab} search={props.inputs.search.clone()} {on_search} /> }
         }
         DrawerTab::Requests => {
-            let on_input = Callback::from(move |request| {
-                inputs.set(Inputs {
-                    request,
-                    ..(*inputs).clone()
-                })
-            });
+            let on_input =
+                Callback::from(move |request| inputs.set(Inputs { request, ..(*inputs).clone() }));
             html! { <requests::Requests {tab} input={props.inputs.request.clone()} {on_input} /> }
         }
     }

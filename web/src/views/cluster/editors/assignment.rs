@@ -106,13 +106,10 @@ impl Controls {
             }
             CodeEvent::Cursor(at) => {
                 self.cursor.set(at);
-                if let Some(pin) = self
-                    .content
-                    .pin_at(at)
-                    .filter(|pin| Some(&pin.group) != self.selected.as_ref())
+                if let Some(pin) =
+                    self.content.pin_at(at).filter(|pin| Some(&pin.group) != self.selected.as_ref())
                 {
-                    self.on_select
-                        .emit(Some(Selection::Group(pin.group.clone())));
+                    self.on_select.emit(Some(Selection::Group(pin.group.clone())));
                 }
             }
             CodeEvent::Apply(text) => self.apply(&text, true),
@@ -122,11 +119,7 @@ impl Controls {
     /// The group that the last action pinned, if it was a pin.
     fn last_pinned(&self) -> Option<&Arc<str>> {
         let document = &self.submitter.document;
-        match &document
-            .actions()
-            .get(document.actions_started().checked_sub(1)?)?
-            .kind
-        {
+        match &document.actions().get(document.actions_started().checked_sub(1)?)?.kind {
             ActionKind::Pin { groups, .. } => groups.first(),
             _ => None,
         }
@@ -135,9 +128,7 @@ impl Controls {
     /// The last pin of the file, if the last action wrote that and the user has not put the cursor elsewhere.
     fn last_written(&self) -> Option<&Arc<str>> {
         let document = &self.submitter.document;
-        let last = document
-            .actions()
-            .get(document.actions_started().checked_sub(1)?)?;
+        let last = document.actions().get(document.actions_started().checked_sub(1)?)?;
         let is_written = last.kind == ActionKind::WriteAssignment && *self.cursor == Pos::default();
         Some(&self.content.pins.last().filter(|_| is_written)?.group)
     }
@@ -165,13 +156,9 @@ impl Controls {
         let Ok(check) = self.submitter.document.check_assignment(text) else {
             return;
         };
-        if self.submitter.submit(Edit::WriteAssignment {
-            text: text.to_owned(),
-            raise_version,
-        }) {
+        if self.submitter.submit(Edit::WriteAssignment { text: text.to_owned(), raise_version }) {
             let is_raised = raise_version && check.raised_version != check.version;
-            self.raised_to
-                .set(is_raised.then_some(check.raised_version));
+            self.raised_to.set(is_raised.then_some(check.raised_version));
             self.discard();
         }
     }
@@ -215,16 +202,8 @@ impl Controls {
     }
 
     fn file_status(&self) -> FileStatus {
-        let cluster = self
-            .submitter
-            .document
-            .primary()
-            .simulation()
-            .system()
-            .kaas();
-        cluster.map_or(FileStatus::Unreadable, |cluster| {
-            inspect::file_status(cluster)
-        })
+        let cluster = self.submitter.document.primary().simulation().system().kaas();
+        cluster.map_or(FileStatus::Unreadable, |cluster| inspect::file_status(cluster))
     }
 
     fn status(&self) -> Html {
@@ -235,18 +214,9 @@ impl Controls {
         let check = content.check.as_ref().as_ref().ok();
         let warnings = check.map(unknown_names).unwrap_or_default();
         let here = |note: &&Note| note.at.line == self.cursor.line;
-        let errors = || {
-            content
-                .notes
-                .iter()
-                .filter(|note| note.severity == Severity::Error)
-        };
+        let errors = || content.notes.iter().filter(|note| note.severity == Severity::Error);
         let error = errors().find(here).or_else(|| errors().next());
-        let note = content
-            .notes
-            .iter()
-            .find(here)
-            .filter(|note| note.severity != Severity::Error);
+        let note = content.notes.iter().find(here).filter(|note| note.severity != Severity::Error);
         let unknown = check.map_or(&[][..], |check| &check.unknown_brokers);
         let is_clean =
             check.is_some() && warnings.is_empty() && error.is_none() && unknown.is_empty();
@@ -318,12 +288,8 @@ impl Controls {
 
     fn buttons(&self) -> Html {
         let (is_valid, is_edited) = (self.content.check.is_ok(), self.content.is_edited());
-        let is_ignored = || {
-            matches!(
-                self.file_status(),
-                FileStatus::NotNewer(_) | FileStatus::StaleEpoch(_)
-            )
-        };
+        let is_ignored =
+            || matches!(self.file_status(), FileStatus::NotNewer(_) | FileStatus::StaleEpoch(_));
         let can_raise = is_valid && (is_edited || is_ignored());
         let apply = |raise| {
             self.callback(move |controls, _: MouseEvent| {
@@ -344,10 +310,7 @@ fn unknown_names(check: &AssignmentCheck) -> Vec<String> {
     let warning = |key, name: &str, likely: Option<&str>, count: usize| {
         let suggestion =
             likely.map(|likely| say(keys::EDITOR_DID_YOU_MEAN).name("name", likely).text());
-        let warning = say(key)
-            .name("name", name)
-            .count("others", count - 1)
-            .text();
+        let warning = say(key).name("name", name).count("others", count - 1).text();
         format!("{warning} {}", suggestion.unwrap_or_default())
     };
     let (fields, groups) = (&check.unknown_fields, &check.unknown_groups);
@@ -355,19 +318,13 @@ fn unknown_names(check: &AssignmentCheck) -> Vec<String> {
         .first()
         .map(|(path, likely)| warning(keys::EDITOR_UNKNOWN_FIELD, path, *likely, fields.len()));
     let group = groups.first().map(|(id, likely)| {
-        warning(
-            keys::EDITOR_UNKNOWN_GROUP,
-            id,
-            likely.as_deref(),
-            groups.len(),
-        )
+        warning(keys::EDITOR_UNKNOWN_GROUP, id, likely.as_deref(), groups.len())
     });
     field.into_iter().chain(group).collect()
 }
 
 fn located(note: &Note) -> String {
-    let place = say(keys::EDITOR_POSITION)
-        .count("line", note.at.line)
-        .count("column", note.at.column);
+    let place =
+        say(keys::EDITOR_POSITION).count("line", note.at.line).count("column", note.at.column);
     format!("{} {}", place.text(), note.text)
 }

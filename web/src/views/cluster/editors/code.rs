@@ -102,16 +102,12 @@ pub fn Code(props: &CodeProps) -> Html {
     use_effect_with(
         ((*instance).clone(), props.text.clone(), props.notes.clone()),
         |(instance, text, notes)| {
-            instance
-                .iter()
-                .for_each(|instance| instance.show(text, notes));
+            instance.iter().for_each(|instance| instance.show(text, notes));
         },
     );
     use_effect_with((*instance).clone().zip(props.reveal.clone()), |request| {
         if let Some((instance, reveal)) = request {
-            instance
-                .editor
-                .select(reveal.at.line, reveal.at.column, reveal.focus);
+            instance.editor.select(reveal.at.line, reveal.at.column, reveal.focus);
         }
     });
     // Yew's handlers run before the find field's own, and the panel closes on any Esc that is not handled.
@@ -159,10 +155,7 @@ impl Instance {
             "typed" if self.editor.length() <= IMMEDIATE_CHARS_MAX => self.report(),
             "typed" => {
                 let instance = self.clone();
-                self.typing
-                    .replace(Some(Timeout::new(TYPING_PAUSE_MS, move || {
-                        instance.report()
-                    })));
+                self.typing.replace(Some(Timeout::new(TYPING_PAUSE_MS, move || instance.report())));
                 self.emit(CodeEvent::Typing);
             }
             "at" => self.emit(CodeEvent::Cursor(cursor)),

@@ -80,11 +80,7 @@ pub fn Comparison(props: &ComparisonProps) -> Html {
     let rows = compare(&before, &props.after);
     let [old, new] = [&before, &*props.after].map(|text| text.lines().collect::<Vec<_>>());
     let text = |lines: &[&str], sign: char, line: u32| {
-        format!(
-            "{:>4} {sign} {}",
-            line + 1,
-            lines.get(line as usize).unwrap_or(&"")
-        )
+        format!("{:>4} {sign} {}", line + 1, lines.get(line as usize).unwrap_or(&""))
     };
     let shown = *limit;
     let lines = rows.iter().take(shown).map(|row| match *row {
@@ -95,18 +91,8 @@ pub fn Comparison(props: &ComparisonProps) -> Html {
     });
     let summary = say(keys::EDITOR_DIFF)
         .name("version", &props.before.assignment_version.to_string())
-        .count(
-            "added",
-            rows.iter()
-                .filter(|row| matches!(row, Row::Added(_)))
-                .count(),
-        )
-        .count(
-            "removed",
-            rows.iter()
-                .filter(|row| matches!(row, Row::Removed(_)))
-                .count(),
-        );
+        .count("added", rows.iter().filter(|row| matches!(row, Row::Added(_))).count())
+        .count("removed", rows.iter().filter(|row| matches!(row, Row::Removed(_))).count());
     html! {
         <>
             <p id="editor-diff-summary">{ summary.text() }</p>
@@ -166,15 +152,8 @@ mod tests {
     #[test]
     fn unchanged_lines_are_folded() {
         let before = "a\nb\nc\nd\ne\nf\ng\nh\n";
-        let expected = [
-            Folded(4),
-            Unchanged(4),
-            Removed(5),
-            Added(5),
-            Unchanged(6),
-            Unchanged(7),
-            Added(8),
-        ];
+        let expected =
+            [Folded(4), Unchanged(4), Removed(5), Added(5), Unchanged(6), Unchanged(7), Added(8)];
         assert_eq!(compare(before, "a\nb\nc\nd\ne\nF\ng\nh\ni\n"), expected);
         assert_eq!(compare(before, before), [Folded(8)]);
     }

@@ -45,9 +45,7 @@ pub fn use_assignment_text(document: &Document) -> AssignmentText {
     let cluster = run.simulation().system().kaas().ok();
     let source = match cluster.and_then(|cluster| cluster.file_view()) {
         Some(view) => Ok(SameArc(view.assignment().clone())),
-        None => Err(cluster
-            .and_then(|cluster| cluster.file_text(ASSIGNMENT))
-            .unwrap_or_default()),
+        None => Err(cluster.and_then(|cluster| cluster.file_text(ASSIGNMENT)).unwrap_or_default()),
     };
     let file = Same(use_memo(source, |source| match source {
         Ok(assignment) => assignment.to_pretty(),
@@ -55,22 +53,13 @@ pub fn use_assignment_text(document: &Document) -> AssignmentText {
     }));
     let draft = use_state_eq(|| drafts::get(Draft::Assignment).map(Same::new));
     let text = (*draft).clone().unwrap_or_else(|| file.clone());
-    let notes = Same(use_memo(
-        (text.clone(), document.design()),
-        |(text, design)| notes(text, *design),
-    ));
+    let notes =
+        Same(use_memo((text.clone(), document.design()), |(text, design)| notes(text, *design)));
     let pins = use_memo(text.clone(), |text| inspect::pin_locations(text));
     let check = use_memo((text.clone(), SameArc(run.scene().clone())), |(text, _)| {
         document.check_assignment(text)
     });
-    AssignmentText {
-        text,
-        notes,
-        pins,
-        check,
-        file,
-        draft,
-    }
+    AssignmentText { text, notes, pins, check, file, draft }
 }
 
 impl AssignmentText {
@@ -101,10 +90,7 @@ fn notes(text: &str, design: Rules) -> Vec<Note> {
     match volume::lint(text, &design) {
         Ok(mut findings) => {
             findings.sort_by_key(|finding| {
-                (
-                    finding.kind.severity != Severity::Error,
-                    finding.kind.severity == Severity::Info,
-                )
+                (finding.kind.severity != Severity::Error, finding.kind.severity == Severity::Info)
             });
             let notes = findings.iter().filter_map(|finding| {
                 Some(Note {
@@ -117,10 +103,7 @@ fn notes(text: &str, design: Rules) -> Vec<Note> {
         }
         Err(error) => vec![Note {
             severity: Severity::Error,
-            at: Pos {
-                line: error.line,
-                column: error.column,
-            },
+            at: Pos { line: error.line, column: error.column },
             text: format!("{} ({})", tell(&error.message), error.path),
         }],
     }

@@ -43,23 +43,16 @@ pub fn Groups(props: &EditorProps) -> Html {
         (text.setter(), to_generate.setter()),
         |typed: String, (text, to_generate)| {
             to_generate.set(None);
-            drafts::set(
-                Draft::GroupIds,
-                Some(typed.as_str()).filter(|typed| !typed.is_empty()),
-            );
+            drafts::set(Draft::GroupIds, Some(typed.as_str()).filter(|typed| !typed.is_empty()));
             text.set(typed);
         },
     );
     let ids = use_memo((*text).clone(), |text| inspect::parse_group_ids(text));
     let scene = SameArc(props.document.primary().scene().clone());
     let new_ids = *use_memo((Same(ids.clone()), scene), |(ids, scene)| {
-        NewGroupIds::of(ids, |id| scene.group(id).is_some(), None)
-            .new
-            .len()
+        NewGroupIds::of(ids, |id| scene.group(id).is_some(), None).new.len()
     });
-    let on_count = use_callback(to_generate.setter(), |count, to_generate| {
-        to_generate.set(count)
-    });
+    let on_count = use_callback(to_generate.setter(), |count, to_generate| to_generate.set(count));
     let adder = Adder {
         count: to_generate.unwrap_or(new_ids),
         submitter: use_submitter(props),
@@ -113,10 +106,7 @@ pub fn Groups(props: &EditorProps) -> Html {
 fn broker_count(props: &EditorProps) -> Html {
     let count = props.document.primary().scene().brokers.len();
     let onchange = filter_map(&props.on_action, |event: Event| {
-        dom::value(&event)
-            .parse()
-            .ok()
-            .map(DocumentAction::StartWithBrokers)
+        dom::value(&event).parse().ok().map(DocumentAction::StartWithBrokers)
     });
     html! {
         <label class="field">{ t(keys::EDITOR_BROKER_COUNT) }
@@ -140,12 +130,11 @@ struct Adder {
 impl Adder {
     /// The kind that the form shows, and that new groups get.
     fn kind(&self) -> NewGroups {
-        self.chosen
-            .unwrap_or(if self.count > ACTIVE_BY_DEFAULT_MAX {
-                NewGroups::Inactive
-            } else {
-                NewGroups::Consumers(2)
-            })
+        self.chosen.unwrap_or(if self.count > ACTIVE_BY_DEFAULT_MAX {
+            NewGroups::Inactive
+        } else {
+            NewGroups::Consumers(2)
+        })
     }
 
     /// Returns the ids that cannot be added, or `None` if the whole edit was rejected.
@@ -163,21 +152,14 @@ impl Adder {
         );
         let counts = [
             (
-                if is_inactive {
-                    keys::EDITOR_ADDED_INACTIVE
-                } else {
-                    keys::EDITOR_ADDED
-                },
+                if is_inactive { keys::EDITOR_ADDED_INACTIVE } else { keys::EDITOR_ADDED },
                 split.new.len(),
             ),
             (keys::EDITOR_DUPLICATES, split.duplicates),
             (keys::EDITOR_UNSTORABLE, split.unstorable.len()),
         ];
         if !split.new.is_empty()
-            && !self.submitter.submit(Edit::AddGroups {
-                groups: split.new,
-                kind,
-            })
+            && !self.submitter.submit(Edit::AddGroups { groups: split.new, kind })
         {
             self.report.set(String::new());
             return None;
@@ -193,9 +175,7 @@ impl Adder {
     fn kind_field(&self) -> Html {
         let chosen = self.chosen.setter();
         let onchange = move |event: Event| {
-            let selected = KINDS
-                .into_iter()
-                .find(|(label, _)| label.id == dom::value(&event));
+            let selected = KINDS.into_iter().find(|(label, _)| label.id == dom::value(&event));
             chosen.set(selected.map(|(_, kind)| kind));
         };
         html! {
@@ -229,9 +209,7 @@ fn Generator(props: &GeneratorProps) -> Html {
         let prefix = (*prefix).clone();
         move |event: SubmitEvent| {
             event.prevent_default();
-            (1..=total)
-                .map(|number| format!("{prefix}{number}").into())
-                .collect()
+            (1..=total).map(|number| format!("{prefix}{number}").into()).collect()
         }
     });
     html! {
@@ -252,9 +230,7 @@ fn GroupList(props: &EditorProps) -> Html {
     let scene = SameArc(props.document.primary().scene().clone());
     let matching = use_memo((scene, filter.to_lowercase()), |(scene, filter)| {
         let ids = scene.groups.iter().map(|group| &group.id);
-        ids.filter(|id| id.to_lowercase().contains(filter))
-            .cloned()
-            .collect::<Vec<_>>()
+        ids.filter(|id| id.to_lowercase().contains(filter)).cloned().collect::<Vec<_>>()
     });
     html! {
         <>

@@ -38,18 +38,11 @@ pub struct EditorProps {
 #[component]
 pub fn EditorPanel(props: &EditorProps) -> Html {
     let (title, body) = match props.editor {
-        Editor::Brokers => (
-            t(keys::EDITOR_BROKERS),
-            html! { <brokers::Brokers ..props.clone() /> },
-        ),
-        Editor::Groups => (
-            t(keys::EDITOR_GROUPS),
-            html! { <groups::Groups ..props.clone() /> },
-        ),
-        Editor::Topics => (
-            t(keys::EDITOR_TOPICS),
-            html! { <topics::Topics ..props.clone() /> },
-        ),
+        Editor::Brokers => {
+            (t(keys::EDITOR_BROKERS), html! { <brokers::Brokers ..props.clone() /> })
+        }
+        Editor::Groups => (t(keys::EDITOR_GROUPS), html! { <groups::Groups ..props.clone() /> }),
+        Editor::Topics => (t(keys::EDITOR_TOPICS), html! { <topics::Topics ..props.clone() /> }),
         // It takes the whole view.
         Editor::Rules => return Html::default(),
         Editor::Assignment => (
@@ -61,10 +54,7 @@ pub fn EditorPanel(props: &EditorProps) -> Html {
             ),
         ),
     };
-    let class = classes!(
-        "editor",
-        (props.editor == Editor::Assignment).then_some("editor-file")
-    );
+    let class = classes!("editor", (props.editor == Editor::Assignment).then_some("editor-file"));
     html! { <Panel key={title.clone()} {class} title={title.clone()} on_close={&props.on_close}>{ body }</Panel> }
 }
 
@@ -97,11 +87,7 @@ struct Submitter {
 #[hook]
 fn use_submitter(props: &EditorProps) -> Submitter {
     let error = use_state_eq(|| None);
-    Submitter {
-        document: props.document.clone(),
-        on_action: props.on_action.clone(),
-        error,
-    }
+    Submitter { document: props.document.clone(), on_action: props.on_action.clone(), error }
 }
 
 impl Submitter {
@@ -136,8 +122,7 @@ impl Submitter {
 #[hook]
 fn use_field(initial: &'static str) -> (UseStateHandle<String>, Callback<InputEvent>) {
     let text = use_state_eq(|| initial.to_owned());
-    let oninput = use_callback(text.setter(), |event: InputEvent, text| {
-        text.set(dom::value(&event))
-    });
+    let oninput =
+        use_callback(text.setter(), |event: InputEvent, text| text.set(dom::value(&event)));
     (text, oninput)
 }

@@ -23,10 +23,7 @@ pub struct PreviewProps {
 impl PartialEq for PreviewProps {
     fn eq(&self, other: &Self) -> bool {
         let place = |document: &Document| {
-            (
-                document.actions_started(),
-                (!document.is_playing()).then(|| document.now()),
-            )
+            (document.actions_started(), (!document.is_playing()).then(|| document.now()))
         };
         (&self.text, self.versions) == (&other.text, other.versions)
             && self.document.has_same_script(&other.document)
@@ -42,10 +39,7 @@ pub fn Preview(props: &PreviewProps) -> Html {
         edited
             .clone()
             .and_then(Result::ok)
-            .map(|edited| preview::Preview {
-                document: props.document.clone(),
-                edited,
-            }),
+            .map(|edited| preview::Preview { document: props.document.clone(), edited }),
     );
     let scene = match edited {
         Some(Ok(edited)) => edited.primary().scene().clone(),
@@ -53,12 +47,7 @@ pub fn Preview(props: &PreviewProps) -> Html {
         None => return html! { <p class="callout">{ t(keys::EDITOR_CHECKING) }</p> },
     };
     let (typed, raised) = props.versions;
-    let newer = props
-        .document
-        .primary()
-        .scene()
-        .file_version
-        .filter(|version| *version > typed);
+    let newer = props.document.primary().scene().file_version.filter(|version| *version > typed);
     let unavailable = scene.unavailable().next();
     html! {
         <p class={classes!("callout", (newer.is_some() || unavailable.is_some()).then_some("warn"))}>
@@ -74,10 +63,7 @@ pub fn Preview(props: &PreviewProps) -> Html {
 }
 
 async fn simulate(props: &PreviewProps, task: &Task) -> TaskResult<Session> {
-    let edit = Edit::WriteAssignment {
-        text: props.text.to_string(),
-        raise_version: true,
-    };
+    let edit = Edit::WriteAssignment { text: props.text.to_string(), raise_version: true };
     let mut edited = complete(props.document.edit(&edit), task).await?;
     edited.finish_playing();
     Ok(edited)

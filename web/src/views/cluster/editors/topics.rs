@@ -17,27 +17,16 @@ pub fn Topics(props: &EditorProps) -> Html {
     let (name, on_name) = use_field("");
     let (count, on_count) = use_field("4");
     let onsubmit = {
-        let (submitter, name, partitions) = (
-            submitter.clone(),
-            name.clone(),
-            count.parse().unwrap_or_default(),
-        );
+        let (submitter, name, partitions) =
+            (submitter.clone(), name.clone(), count.parse().unwrap_or_default());
         move |event: SubmitEvent| {
             event.prevent_default();
-            if submitter.submit(Edit::CreateTopic {
-                topic: name.trim().into(),
-                partitions,
-            }) {
+            if submitter.submit(Edit::CreateTopic { topic: name.trim().into(), partitions }) {
                 name.set(String::new());
             }
         }
     };
-    let topics = props
-        .document
-        .primary()
-        .simulation()
-        .cluster()
-        .partition_counts();
+    let topics = props.document.primary().simulation().cluster().partition_counts();
     html! {
         <>
             <form class="editor-form" {onsubmit}>
@@ -58,10 +47,7 @@ fn row(submitter: &Submitter, topic: &Arc<str>, current: u32) -> Html {
         move |event: Event| {
             let input: HtmlInputElement = event.target_unchecked_into();
             let partitions = input.value().parse().unwrap_or_default();
-            if !submitter.submit(Edit::AddPartitions {
-                topic: topic.clone(),
-                partitions,
-            }) {
+            if !submitter.submit(Edit::AddPartitions { topic: topic.clone(), partitions }) {
                 input.set_value(&current.to_string());
             }
         }
@@ -84,8 +70,6 @@ struct PartitionCountProps {
 /// A component of its own, so that the running clock does not reset a half-typed number.
 #[component]
 fn PartitionCount(props: &PartitionCountProps) -> Html {
-    let label = say(keys::EDITOR_PARTITIONS_OF)
-        .name("topic", &props.topic)
-        .text();
+    let label = say(keys::EDITOR_PARTITIONS_OF).name("topic", &props.topic).text();
     html! { <input type="number" min={props.current.to_string()} value={props.current.to_string()} aria-label={label} /> }
 }

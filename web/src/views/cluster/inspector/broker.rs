@@ -68,35 +68,20 @@ fn status(subject: &Subject, broker: &SceneBroker) -> Vec<(Key, Html)> {
     let controller = holder.map(|holder| format!("{}, epoch {epoch}", names::shown(&holder)));
     vec![
         process,
-        (
-            keys::INSPECTOR_LISTED,
-            broker.listed.map_or_else(|| text(None), ui::health_pill),
-        ),
-        (
-            keys::CLUSTER_COLUMN_SLOT,
-            number(broker.slot.map(i64::from)),
-        ),
+        (keys::INSPECTOR_LISTED, broker.listed.map_or_else(|| text(None), ui::health_pill)),
+        (keys::CLUSTER_COLUMN_SLOT, number(broker.slot.map(i64::from))),
         (keys::INSPECTOR_LOADED_VERSION, number(broker.version)),
-        (
-            keys::INSPECTOR_FILE_VERSION,
-            number(subject.run.scene().file_version),
-        ),
+        (keys::INSPECTOR_FILE_VERSION, number(subject.run.scene().file_version)),
         (keys::INSPECTOR_CONTROLLER, text(controller)),
-        (
-            keys::INSPECTOR_RESIDENT,
-            text(Some(cluster.resident(&broker.id).len().to_string())),
-        ),
+        (keys::INSPECTOR_RESIDENT, text(Some(cluster.resident(&broker.id).len().to_string()))),
     ]
 }
 
 fn groups(props: &BrokerProps, broker: &SceneBroker) -> Html {
     let run = &props.subject.run;
     let group = |index: &usize| run.scene().groups.get(*index);
-    let (pinned, hashed): (Vec<_>, Vec<_>) = broker
-        .groups
-        .iter()
-        .filter_map(group)
-        .partition(|group| group.pinned);
+    let (pinned, hashed): (Vec<_>, Vec<_>) =
+        broker.groups.iter().filter_map(group).partition(|group| group.pinned);
     let stale: Vec<_> = broker.stale.iter().filter_map(group).collect();
     let cached = (props.subject.system().kaas()).map(|kaas| kaas.stale_caches(&broker.id));
     let cached = Vec::from_iter((cached.iter().flatten()).filter_map(|id| run.scene().group(id)));
@@ -140,30 +125,18 @@ fn group_list(title: Key, groups: &[&SceneGroup], on_select: &Callback<Option<Se
 #[component]
 fn Network(subject: &Subject) -> Html {
     let controller = if inspect::is_isolated(subject.run.events(), &subject.id) {
-        (
-            keys::INSPECTOR_REJOIN,
-            Edit::set_isolated(&subject.id, false),
-        )
+        (keys::INSPECTOR_REJOIN, Edit::set_isolated(&subject.id, false))
     } else {
-        (
-            keys::INSPECTOR_ISOLATE,
-            Edit::set_isolated(&subject.id, true),
-        )
+        (keys::INSPECTOR_ISOLATE, Edit::set_isolated(&subject.id, true))
     };
-    let between = TrafficFilter {
-        broker: Some(subject.id.to_string()),
-        ..TrafficFilter::default()
-    };
+    let between =
+        TrafficFilter { broker: Some(subject.id.to_string()), ..TrafficFilter::default() };
     let clients = if inspect::has_fault(subject.run.simulation(), &between) {
         (keys::INSPECTOR_HEAL_CLIENTS, Edit::Heal(between))
     } else {
         (
             keys::INSPECTOR_CUT_CLIENTS,
-            Edit::NetworkFault(Fault {
-                kind: NetworkFault::Cut,
-                times: None,
-                between,
-            }),
+            Edit::NetworkFault(Fault { kind: NetworkFault::Cut, times: None, between }),
         )
     };
     html! {
@@ -176,11 +149,7 @@ fn Network(subject: &Subject) -> Html {
 /// kaas' own log lines about coordinator changes, then the broker's events.
 #[component]
 fn Log(subject: &Subject) -> Html {
-    let lines = subject
-        .system()
-        .kaas()
-        .map(|cluster| cluster.log(&subject.id))
-        .unwrap_or_default();
+    let lines = subject.system().kaas().map(|cluster| cluster.log(&subject.id)).unwrap_or_default();
     html! {
         <>
             for line in lines.iter().rev().take(LOG_LINES_MAX) { <pre>{ log_line(line) }</pre> }

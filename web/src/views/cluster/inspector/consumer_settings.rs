@@ -14,12 +14,8 @@ use crate::app::messages::{keys, say, t};
 use crate::platform::dom;
 
 const PROTOCOLS: [GroupProtocol; 2] = [GroupProtocol::Classic, GroupProtocol::Consumer];
-const ASSIGNORS: [Assignor; 4] = [
-    Assignor::Range,
-    Assignor::RoundRobin,
-    Assignor::Sticky,
-    Assignor::CooperativeSticky,
-];
+const ASSIGNORS: [Assignor; 4] =
+    [Assignor::Range, Assignor::RoundRobin, Assignor::Sticky, Assignor::CooperativeSticky];
 
 #[derive(PartialEq, Properties)]
 pub struct SettingsProps {
@@ -40,13 +36,7 @@ pub fn SettingsForm(props: &SettingsProps) -> Html {
         move |event: SubmitEvent| {
             event.prevent_default();
             let settings = Some(Box::new(read(&event.target_unchecked_into(), &settings)));
-            on_action.emit(
-                Edit::RestartConsumer {
-                    id: id.clone(),
-                    settings,
-                }
-                .into(),
-            );
+            on_action.emit(Edit::RestartConsumer { id: id.clone(), settings }.into());
             on_close.emit(());
         }
     };
@@ -107,9 +97,7 @@ fn fields(settings: &Settings) -> Html {
 
 fn remote_assignor(current: Option<&str>) -> Html {
     let known = [ServerAssignor::Uniform, ServerAssignor::Range].map(ServerAssignor::as_str);
-    let names = known
-        .into_iter()
-        .chain(current.filter(|name| !known.contains(name)));
+    let names = known.into_iter().chain(current.filter(|name| !known.contains(name)));
     html! {
         <label>{ "group.remote.assignor" }
             <select name="remote">
@@ -124,9 +112,7 @@ fn remote_assignor(current: Option<&str>) -> Html {
 /// rolling upgrade.
 fn strategies(current: &[Assignor]) -> Vec<String> {
     let names: Vec<_> = current.iter().map(|assignor| assignor.as_str()).collect();
-    let upgrades = ASSIGNORS
-        .iter()
-        .filter(|assignor| !current.contains(assignor));
+    let upgrades = ASSIGNORS.iter().filter(|assignor| !current.contains(assignor));
     let alone = ASSIGNORS.iter().filter(|assignor| current != [**assignor]);
     std::iter::once(names.join(", "))
         .chain(upgrades.map(|assignor| format!("{}, {}", assignor.as_str(), names.join(", "))))
@@ -157,11 +143,7 @@ fn read(form: &Element, current: &Settings) -> Settings {
         instance: text("instance"),
         transactional_id: text("transaction"),
         topics: text("topics").map(|topics| {
-            topics
-                .split([',', ' '])
-                .filter(|topic| !topic.is_empty())
-                .map(Arc::from)
-                .collect()
+            topics.split([',', ' ']).filter(|topic| !topic.is_empty()).map(Arc::from).collect()
         }),
         assignors: text("assignor")
             .unwrap_or_default()

@@ -25,21 +25,9 @@ const PAGE_SIZE: usize = 20;
 /// Each fault with its label and the number of messages that it affects.
 const FAULTS: [(Key, NetworkFault, Option<u32>); 4] = [
     (keys::INSPECTOR_CUT, NetworkFault::Cut, None),
-    (
-        keys::INSPECTOR_DROP_REQUEST,
-        NetworkFault::Lost(Direction::Request),
-        Some(1),
-    ),
-    (
-        keys::INSPECTOR_DROP_RESPONSE,
-        NetworkFault::Lost(Direction::Response),
-        Some(1),
-    ),
-    (
-        keys::INSPECTOR_DELAY,
-        NetworkFault::Late(Direction::Response, 2_000),
-        None,
-    ),
+    (keys::INSPECTOR_DROP_REQUEST, NetworkFault::Lost(Direction::Request), Some(1)),
+    (keys::INSPECTOR_DROP_RESPONSE, NetworkFault::Lost(Direction::Response), Some(1)),
+    (keys::INSPECTOR_DELAY, NetworkFault::Late(Direction::Response, 2_000), None),
 ];
 
 /// The list.
@@ -76,22 +64,10 @@ pub fn add_consumer(
     class: &'static str,
 ) -> Html {
     let act = |edit: Edit| on_action.reform(move |()| edit.clone().into());
-    let add = act(Edit::AddConsumers {
-        group: group.clone(),
-        count: 1,
-        settings: None,
-    });
+    let add = act(Edit::AddConsumers { group: group.clone(), count: 1, settings: None });
     let protocols = [
-        (
-            GroupProtocol::Classic,
-            keys::PROTOCOL_CLASSIC,
-            keys::PROTOCOL_CLASSIC_HINT,
-        ),
-        (
-            GroupProtocol::Consumer,
-            keys::PROTOCOL_CONSUMER,
-            keys::PROTOCOL_CONSUMER_HINT,
-        ),
+        (GroupProtocol::Classic, keys::PROTOCOL_CLASSIC, keys::PROTOCOL_CLASSIC_HINT),
+        (GroupProtocol::Consumer, keys::PROTOCOL_CONSUMER, keys::PROTOCOL_CONSUMER_HINT),
     ];
     html! {
         <>
@@ -117,23 +93,16 @@ struct RowProps {
 fn Row(props: &RowProps) -> Html {
     let (row, is_editing) = (use_node_ref(), use_state_eq(|| false));
     let on_settings = use_callback(is_editing.setter(), |(), is_editing| is_editing.set(true));
-    let on_close = use_callback(
-        (row.clone(), is_editing.setter()),
-        |(), (row, is_editing)| {
-            let menu = row
-                .cast::<web_sys::Element>()
-                .and_then(|row| row.query_selector("button").ok()?);
-            menu.iter().for_each(dom::focus_element);
-            is_editing.set(false);
-        },
-    );
+    let on_close = use_callback((row.clone(), is_editing.setter()), |(), (row, is_editing)| {
+        let menu =
+            row.cast::<web_sys::Element>().and_then(|row| row.query_selector("button").ok()?);
+        menu.iter().for_each(dom::focus_element);
+        is_editing.set(false);
+    });
     let consumer = &props.consumer;
     let partitions = consumer.partitions.iter().map(|(topic, owned)| {
-        let key = if props.names_topics {
-            keys::INSPECTOR_OWNED_OF_TOPIC
-        } else {
-            keys::INSPECTOR_OWNED
-        };
+        let key =
+            if props.names_topics { keys::INSPECTOR_OWNED_OF_TOPIC } else { keys::INSPECTOR_OWNED };
         say(key)
             .name("topic", topic)
             .count("count", owned.len())
@@ -142,9 +111,7 @@ fn Row(props: &RowProps) -> Html {
     });
     let mut partitions = partitions.collect::<Vec<_>>().join("; ");
     if consumer.departure.is_some() && !partitions.is_empty() {
-        partitions = say(keys::INSPECTOR_LOST)
-            .arg("partitions", &partitions)
-            .text();
+        partitions = say(keys::INSPECTOR_LOST).arg("partitions", &partitions).text();
     }
     html! {
         <li ref={row}>
@@ -167,16 +134,11 @@ fn Row(props: &RowProps) -> Html {
 
 fn departure(consumer: &ConsumerDetail) -> Option<String> {
     if let Some(error) = consumer.fatal_error {
-        return Some(tell(&consumer_failure(
-            std::slice::from_ref(&consumer.id),
-            error,
-        )));
+        return Some(tell(&consumer_failure(std::slice::from_ref(&consumer.id), error)));
     }
     let seconds = exact_seconds(consumer.settings.max_poll_interval_ms.into());
     Some(match consumer.departure? {
-        Departure::PollTimeout => say(keys::INSPECTOR_POLL_TIMEOUT)
-            .arg("seconds", seconds)
-            .text(),
+        Departure::PollTimeout => say(keys::INSPECTOR_POLL_TIMEOUT).arg("seconds", seconds).text(),
         Departure::Removed => t(keys::INSPECTOR_REMOVED),
     })
 }
@@ -186,27 +148,14 @@ fn menu(
     on_action: &Callback<DocumentAction>,
     on_settings: Callback<()>,
 ) -> Html {
-    let ConsumerDetail {
-        id,
-        activity,
-        traffic,
-        has_fault,
-        ..
-    } = consumer;
+    let ConsumerDetail { id, activity, traffic, has_fault, .. } = consumer;
     let item = |label: Key, hint: Option<Key>, edit: Edit| {
         html! {
             <MenuItem label={t(label)} hint={hint.map(|hint| AttrValue::from(t(hint)))} on_select={on_action.reform(move |()| edit.clone().into())} />
         }
     };
     let command = |label, hint, command| {
-        item(
-            label,
-            hint,
-            Edit::Consumer {
-                id: id.clone(),
-                command: Box::new(command),
-            },
-        )
+        item(label, hint, Edit::Consumer { id: id.clone(), command: Box::new(command) })
     };
     let is_running = !activity.has_ended() && *activity != Activity::Closing;
     html! {
@@ -245,15 +194,11 @@ pub struct ConsumerActionsProps {
 /// A consumer's menu in the group figure. Its settings open in a dialog.
 #[component]
 pub fn ConsumerActions(
-    ConsumerActionsProps {
-        consumer,
-        on_action,
-    }: &ConsumerActionsProps,
+    ConsumerActionsProps { consumer, on_action }: &ConsumerActionsProps,
 ) -> Html {
     let is_editing = use_state_eq(|| false);
-    let set_editing = use_callback(is_editing.setter(), |value: bool, is_editing| {
-        is_editing.set(value)
-    });
+    let set_editing =
+        use_callback(is_editing.setter(), |value: bool, is_editing| is_editing.set(value));
     let on_close = set_editing.reform(|()| false);
     html! {
         <>

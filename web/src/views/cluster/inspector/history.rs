@@ -17,26 +17,12 @@ const TRANSITIONS_MAX: usize = 10;
 /// The group's history up to the playback position. Each time is a link to that position.
 #[component]
 pub fn GroupHistory(subject: &Subject) -> Html {
-    let history = use_memo(
-        (subject.playback(), subject.id.clone()),
-        |(playback, id)| {
-            (
-                inspect::terms(playback, id),
-                inspect::state_transitions(playback, id),
-            )
-        },
-    );
+    let history = use_memo((subject.playback(), subject.id.clone()), |(playback, id)| {
+        (inspect::terms(playback, id), inspect::state_transitions(playback, id))
+    });
     let position = subject.run.position();
-    let terms = history
-        .0
-        .iter()
-        .rev()
-        .filter(|term| term.position <= position);
-    let transitions = history
-        .1
-        .iter()
-        .rev()
-        .filter(|transition| transition.position <= position);
+    let terms = history.0.iter().rev().filter(|term| term.position <= position);
+    let transitions = history.1.iter().rev().filter(|transition| transition.position <= position);
     html! {
         <>
             <h4 id="inspector-terms">{ t(keys::INSPECTOR_COORDINATORS) }</h4>
@@ -86,14 +72,8 @@ fn GroupEvents(subject: &Subject) -> Html {
 
 /// The latest matching events.
 pub fn events(subject: &Subject, matches: impl Fn(&Event) -> bool) -> Html {
-    let latest: Vec<_> = subject
-        .run
-        .events()
-        .iter()
-        .rev()
-        .filter(|event| matches(event))
-        .take(ROWS_MAX)
-        .collect();
+    let latest: Vec<_> =
+        subject.run.events().iter().rev().filter(|event| matches(event)).take(ROWS_MAX).collect();
     if latest.is_empty() {
         return html! { <p class="hint">{ t(keys::INSPECTOR_NO_EVENTS) }</p> };
     }

@@ -27,15 +27,8 @@ pub fn Members(subject: &Subject) -> Html {
     let (members, assigned) = (group.members(), group.assigned_partitions());
     let sessions = inspect::session_ends(simulation.system(), &subject.id);
     let row = |member: &Member<'_>| {
-        let left = sessions
-            .get(member.id)
-            .map(|end| end.saturating_sub(simulation.now()));
-        member_row(
-            member,
-            &*group,
-            assigned.get(member.id).map(|topics| owned(topics)),
-            left,
-        )
+        let left = sessions.get(member.id).map(|end| end.saturating_sub(simulation.now()));
+        member_row(member, &*group, assigned.get(member.id).map(|topics| owned(topics)), left)
     };
     html! {
         <>
@@ -103,9 +96,8 @@ fn assignment(topics: &Topics, group: &dyn ResidentGroup, members: &[Member<'_>]
     let client = |id: &str| {
         let (own, others): (Vec<&Member<'_>>, Vec<_>) =
             members.iter().partition(|member| **member.id == *id);
-        let unique = own
-            .first()
-            .filter(|own| others.iter().all(|other| other.client_id != own.client_id));
+        let unique =
+            own.first().filter(|own| others.iter().all(|other| other.client_id != own.client_id));
         ui::name(unique.map_or(id, |member| member.client_id))
     };
     html! {
@@ -135,9 +127,9 @@ fn reason(reason: &OwnerReason) -> String {
             Why::Moved => keys::INSPECTOR_OWNER_MOVED,
             Why::Withheld => keys::INSPECTOR_OWNER_WITHHELD,
         }),
-        OwnerReason::Overridden(member) => say(keys::INSPECTOR_OWNER_OVERRIDDEN)
-            .name("member", member)
-            .text(),
+        OwnerReason::Overridden(member) => {
+            say(keys::INSPECTOR_OWNER_OVERRIDDEN).name("member", member).text()
+        }
         OwnerReason::Unknown => t(keys::INSPECTOR_OWNER_UNKNOWN),
     }
 }

@@ -76,13 +76,7 @@ pub fn Inspector(props: &InspectorProps) -> Html {
         }
     };
     let selected = usize::from(*flavor == Flavor::Kafka);
-    let on_tab = move |tab: usize| {
-        flavor.set(if tab == 0 {
-            Flavor::Kaas
-        } else {
-            Flavor::Kafka
-        })
-    };
+    let on_tab = move |tab: usize| flavor.set(if tab == 0 { Flavor::Kaas } else { Flavor::Kafka });
     html! {
         <Panel class="inspector" title={props.selection.name_in(run)} on_close={props.on_select.reform(|()| None)}>
             if document.runs().len() > 1 {
@@ -161,13 +155,11 @@ struct MissingProps {
 fn Missing(props: &MissingProps) -> Html {
     let subject = &props.subject;
     let playback = subject.run.playback();
-    let position = use_memo(
-        (subject.playback(), props.selection.clone()),
-        |(_, selection)| match selection {
+    let position =
+        use_memo((subject.playback(), props.selection.clone()), |(_, selection)| match selection {
             Selection::Group(id) => inspect::position_with_group(playback, id),
             Selection::Broker(id) => inspect::position_with_broker(playback, id),
-        },
-    );
+        });
     html! {
         <>
             <p>{ say(keys::INSPECTOR_MISSING).arg("id", props.selection.name_in(&subject.run)).html() }</p>
@@ -195,7 +187,5 @@ pub(super) fn remainder(total: usize, shown: usize) -> Html {
 
 /// A duration with tenths of a second and its unit.
 fn duration(ms: u64) -> String {
-    say(keys::DRAWER_SECONDS)
-        .name("seconds", &tenths(ms))
-        .text()
+    say(keys::DRAWER_SECONDS).name("seconds", &tenths(ms)).text()
 }

@@ -29,22 +29,12 @@ pub fn PinMenu(props: &PinMenuProps) -> Html {
     let groups: Arc<[Arc<str>]> = props.groups.as_slice().into();
     let pin = |broker: Option<Arc<str>>| {
         let groups = groups.clone();
-        props.on_action.reform(move |()| {
-            Edit::Pin {
-                groups: groups.to_vec(),
-                broker: broker.clone(),
-            }
-            .into()
-        })
+        props
+            .on_action
+            .reform(move |()| Edit::Pin { groups: groups.to_vec(), broker: broker.clone() }.into())
     };
     let pins = || {
-        groups.iter().map(|id| {
-            scene
-                .group(id)
-                .filter(|group| group.pinned)?
-                .coordinator
-                .as_ref()
-        })
+        groups.iter().map(|id| scene.group(id).filter(|group| group.pinned)?.coordinator.as_ref())
     };
     html! {
         <Menu label={t(keys::INSPECTOR_PIN)} class="small ghost">

@@ -75,21 +75,18 @@ fn kaas_details(subject: &Subject, cluster: &Cluster) -> Html {
     let Some(view) = cluster.in_force() else {
         return Html::default();
     };
-    let steps = explain::explain_lookup(view, &subject.id)
-        .steps
-        .into_iter()
-        .map(|step| {
-            let detail = match &step.finding {
-                StepDetail::Entry { first: None, .. } => {
-                    html! { <p class="hint">{ unpinned_reason(subject, cluster) }</p> }
-                }
-                StepDetail::Slot { strip, .. } | StepDetail::Alternate { strip, .. } => {
-                    candidates(strip)
-                }
-                _ => Html::default(),
-            };
-            html! { <li>{ tell(&step.message) }{ detail }</li> }
-        });
+    let steps = explain::explain_lookup(view, &subject.id).steps.into_iter().map(|step| {
+        let detail = match &step.finding {
+            StepDetail::Entry { first: None, .. } => {
+                html! { <p class="hint">{ unpinned_reason(subject, cluster) }</p> }
+            }
+            StepDetail::Slot { strip, .. } | StepDetail::Alternate { strip, .. } => {
+                candidates(strip)
+            }
+            _ => Html::default(),
+        };
+        html! { <li>{ tell(&step.message) }{ detail }</li> }
+    });
     html! {
         <>
             <ol class="inspector-steps">{ for steps }</ol>
@@ -101,9 +98,9 @@ fn kaas_details(subject: &Subject, cluster: &Cluster) -> Html {
 fn unpinned_reason(subject: &Subject, cluster: &Cluster) -> String {
     match inspect::no_entry(cluster, subject.run.events().iter(), &subject.id) {
         NoEntry::AwaitingRecompute => t(keys::INSPECTOR_UNPINNED_YET),
-        NoEntry::Retired(broker) => say(keys::INSPECTOR_UNPINNED_REMOVED)
-            .name("broker", &broker)
-            .text(),
+        NoEntry::Retired(broker) => {
+            say(keys::INSPECTOR_UNPINNED_REMOVED).name("broker", &broker).text()
+        }
         NoEntry::Inactive => t(keys::INSPECTOR_UNPINNED_INACTIVE),
     }
 }

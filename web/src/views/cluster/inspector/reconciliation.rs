@@ -57,12 +57,8 @@ fn assignment_row(
     names_topics: bool,
 ) -> Html {
     let text = |assignment| partitions(assignment, names_topics);
-    let shares_client_id = group
-        .members
-        .iter()
-        .filter(|other| other.client_id == member.client_id)
-        .count()
-        > 1;
+    let shares_client_id =
+        group.members.iter().filter(|other| other.client_id == member.client_id).count() > 1;
     let progress = match MemberProgress::of(member, group) {
         MemberProgress::Revoking => {
             Some(say(keys::PROTOCOL_REVOKING).arg("partitions", text(&member.revoking)))

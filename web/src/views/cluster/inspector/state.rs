@@ -34,10 +34,8 @@ pub fn State(props: &StateProps) -> Html {
     let (past, future) = transitions
         .split_at(transitions.partition_point(|transition| transition.position <= run.position()));
     let current = run.simulation().cluster().group_state(id);
-    let previous = past.last().and_then(|last| {
-        past.iter()
-            .rfind(|earlier| earlier.position < last.position)
-    });
+    let previous =
+        past.last().and_then(|last| past.iter().rfind(|earlier| earlier.position < last.position));
     html! {
         <section class="inspector-section" aria-labelledby="inspector-state">
             <div class="inspector-heading">
@@ -61,10 +59,7 @@ pub fn State(props: &StateProps) -> Html {
 
 /// Kafka's name of a state. `None` is a group that the broker does not hold.
 pub fn state_name(state: Option<GroupState>) -> String {
-    state.map_or_else(
-        || t(keys::INSPECTOR_NOT_IN_MEMORY),
-        |state| state.to_string(),
-    )
+    state.map_or_else(|| t(keys::INSPECTOR_NOT_IN_MEMORY), |state| state.to_string())
 }
 
 /// Fixes the height of the section above, so that the step buttons stay under the pointer.

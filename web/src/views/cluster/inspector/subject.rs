@@ -43,14 +43,11 @@ impl Subject {
     /// The simulation including the heartbeats since the last frame, which move session deadlines.
     pub fn up_to_date(&self) -> Arc<Simulation> {
         let at_frame = self.run.simulation();
-        let advanced = self
-            .paused_at
-            .filter(|now| *now > at_frame.now())
-            .and_then(|now| {
-                let mut simulation = Simulation::clone(at_frame);
-                simulation.advance_to(now).ok()?;
-                Some(Arc::new(simulation))
-            });
+        let advanced = self.paused_at.filter(|now| *now > at_frame.now()).and_then(|now| {
+            let mut simulation = Simulation::clone(at_frame);
+            simulation.advance_to(now).ok()?;
+            Some(Arc::new(simulation))
+        });
         advanced.unwrap_or_else(|| at_frame.clone())
     }
 

@@ -56,22 +56,13 @@ fn run_first(first: &Pending, now: u64, end: u64) -> (String, DocumentAction) {
     match (first.at(), first) {
         (Some(at), _) => {
             let wait = at.saturating_sub(now);
-            let action = if at <= end {
-                DocumentAction::SeekTime(at)
-            } else {
-                Edit::Wait(wait).into()
-            };
-            (
-                say(keys::INSPECTOR_WAIT)
-                    .name("duration", &duration(wait))
-                    .text(),
-                action,
-            )
+            let action =
+                if at <= end { DocumentAction::SeekTime(at) } else { Edit::Wait(wait).into() };
+            (say(keys::INSPECTOR_WAIT).name("duration", &duration(wait)).text(), action)
         }
-        (None, Pending::Reload(load)) if load.version.is_some() => (
-            t(keys::INSPECTOR_LOAD_NOW),
-            Edit::Read(Some(load.broker.clone())).into(),
-        ),
+        (None, Pending::Reload(load)) if load.version.is_some() => {
+            (t(keys::INSPECTOR_LOAD_NOW), Edit::Read(Some(load.broker.clone())).into())
+        }
         (None, _) => (t(keys::INSPECTOR_SWEEP_NOW), Edit::Sweep.into()),
     }
 }
@@ -97,9 +88,7 @@ fn describe(system: &System, item: &Pending) -> Html {
 /// The client id of the timer's member, or else its group. kaas' member ids do not name the client.
 fn owner(system: &System, timer: &Deadline<Timer>) -> Option<Arc<str>> {
     let group = timer.group.as_ref()?;
-    let client = timer
-        .member
-        .as_ref()
-        .and_then(|id| inspect::client_ids(system, group)?.remove(id));
+    let client =
+        timer.member.as_ref().and_then(|id| inspect::client_ids(system, group)?.remove(id));
     Some(client.unwrap_or_else(|| timer.member.as_ref().unwrap_or(group).clone()))
 }

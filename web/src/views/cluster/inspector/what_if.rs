@@ -22,10 +22,10 @@ pub struct WhatIfProps {
 /// The changes and their results.
 #[component]
 pub fn WhatIf(WhatIfProps { subject, newcomer }: &WhatIfProps) -> Html {
-    let outcomes = use_memo(
-        (SameArc(subject.run.scene().clone()), subject.id.clone()),
-        |(_, id)| inspect::what_if(subject.system(), id, newcomer),
-    );
+    let outcomes =
+        use_memo((SameArc(subject.run.scene().clone()), subject.id.clone()), |(_, id)| {
+            inspect::what_if(subject.system(), id, newcomer)
+        });
     html! {
         <>
             <ul class="inspector-changes">
@@ -82,10 +82,7 @@ fn edit(group: &Arc<str>, change: &Hypothesis) -> Option<Edit> {
         },
         Hypothesis::Remove(broker) => Edit::RemoveBroker(broker.as_str().into()),
         Hypothesis::Add(broker) => Edit::AddBroker(Some(broker.as_str().into())),
-        Hypothesis::DropEntry => Edit::Pin {
-            groups: vec![group.clone()],
-            broker: None,
-        },
+        Hypothesis::DropEntry => Edit::Pin { groups: vec![group.clone()], broker: None },
         Hypothesis::Entry { .. } => return None,
     })
 }

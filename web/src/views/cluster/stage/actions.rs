@@ -37,9 +37,8 @@ pub struct BrokerActionsProps {
 #[component]
 pub fn BrokerActions(props: &BrokerActionsProps) -> Html {
     let id = &props.scene.brokers[props.index].id;
-    let label = say(keys::CLUSTER_BROKER_ACTIONS)
-        .name("broker", &props.flavor.broker_name(id))
-        .text();
+    let label =
+        say(keys::CLUSTER_BROKER_ACTIONS).name("broker", &props.flavor.broker_name(id)).text();
     html! {
         <>
             <PowerButton ..props.clone() />
@@ -64,9 +63,7 @@ fn PowerButton(props: &BrokerActionsProps) -> Html {
         true => format!("{forecast} {}", t(keys::CLUSTER_KILL_HINT)),
         false => forecast,
     });
-    let hover = use_callback(is_hovered.setter(), |value: bool, is_hovered| {
-        is_hovered.set(value)
-    });
+    let hover = use_callback(is_hovered.setter(), |value: bool, is_hovered| is_hovered.set(value));
     // The pointer also enters without moving, when a menu closes above the button.
     let has_entered = use_memo((), |()| Cell::new(false));
     let onmousemove = {
@@ -111,19 +108,16 @@ fn PowerButton(props: &BrokerActionsProps) -> Html {
 #[hook]
 fn use_tooltip(props: BrokerActionsProps, edit: Option<Edit>) -> Option<String> {
     let text = use_state_eq(|| None);
-    use_effect_with(
-        (edit, props.scene.clone(), text.setter()),
-        move |(edit, _, text)| {
-            text.set(None);
-            let text = text.clone();
-            let timer = edit.clone().map(|edit| {
-                Timeout::new(TOOLTIP_DELAY_MS, move || {
-                    text.set(props.forecast.emit((props.flavor, edit)))
-                })
-            });
-            move || drop(timer)
-        },
-    );
+    use_effect_with((edit, props.scene.clone(), text.setter()), move |(edit, _, text)| {
+        text.set(None);
+        let text = text.clone();
+        let timer = edit.clone().map(|edit| {
+            Timeout::new(TOOLTIP_DELAY_MS, move || {
+                text.set(props.forecast.emit((props.flavor, edit)))
+            })
+        });
+        move || drop(timer)
+    });
     let (text, preview) = (*text).clone().unzip();
     use_preview(preview);
     text
@@ -133,10 +127,8 @@ fn use_tooltip(props: BrokerActionsProps, edit: Option<Edit>) -> Option<String> 
 fn BrokerMenu(props: &BrokerActionsProps) -> Html {
     let broker = &props.scene.brokers[props.index];
     let id = || broker.id.clone();
-    let drain_forecast = use_tooltip(
-        props.clone(),
-        (broker.health == Health::Alive).then(|| Edit::Drain(id())),
-    );
+    let drain_forecast =
+        use_tooltip(props.clone(), (broker.health == Health::Alive).then(|| Edit::Drain(id())));
     let item = |label: Key, hint: Option<String>, edit: Edit| {
         html! { <MenuItem label={t(label)} hint={hint.map(AttrValue::from)} on_select={props.on_action.reform(move |()| edit.clone().into())} /> }
     };
@@ -188,10 +180,8 @@ fn forecast(document: &Document, flavor: Flavor, edit: Edit) -> Option<(String, 
     }
     let edited = document.apply(edit.into()).ok().filter(is_ready)?;
     let edited = edited.apply(DocumentAction::Finish).ok()?;
-    let preview = Preview {
-        document: document.clone(),
-        edited: Same::new(edited.session().clone()),
-    };
+    let preview =
+        Preview { document: document.clone(), edited: Same::new(edited.session().clone()) };
     Some((tell(&edited.outcome(flavor)?.forecast(flavor)), preview))
 }
 

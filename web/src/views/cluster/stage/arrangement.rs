@@ -26,9 +26,7 @@ pub fn use_arrangement(
     let spare = height - GAP - figure.0 - chart.0;
     let shown =
         (default.filter(|_| spare < 0)).map(|default| stage.options.shown.unwrap_or(default));
-    use_effect_with((shown, stage.on_switch.clone()), |(shown, on_switch)| {
-        on_switch.emit(*shown)
-    });
+    use_effect_with((shown, stage.on_switch.clone()), |(shown, on_switch)| on_switch.emit(*shown));
     match shown {
         Some(Shown::State) => (Some(height), None),
         Some(Shown::Time) => (None, Some(height)),
@@ -36,10 +34,7 @@ pub fn use_arrangement(
         None => {
             let for_figure = (figure.1 - figure.0).clamp(0, spare * 2 / 3);
             let for_chart = (chart.1 - chart.0).clamp(0, spare - for_figure);
-            (
-                Some(figure.0 + spare - for_chart),
-                default.and(Some(chart.0 + for_chart)),
-            )
+            (Some(figure.0 + spare - for_chart), default.and(Some(chart.0 + for_chart)))
         }
     }
 }

@@ -19,11 +19,7 @@ pub struct CardProps {
 #[component]
 pub fn Card(props: &CardProps) -> Html {
     let node = use_area(props.area);
-    let class = classes!(
-        "figure-part",
-        "cluster-card",
-        props.is_selected.then_some("selected"),
-    );
+    let class = classes!("figure-part", "cluster-card", props.is_selected.then_some("selected"),);
     html! {
         <div ref={node} {class} role="group" aria-label={props.name.clone()} data-broker={props.id.to_string()}>
             { props.children.clone() }

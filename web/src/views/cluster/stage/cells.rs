@@ -31,36 +31,24 @@ pub fn CellList(props: &CellListProps) -> Html {
     let cursor = state.within(grid);
     let group = &groups.run.scene().groups[cells.groups[cursor.cell]];
     use_effect_with(
-        (
-            cursor.is_shown.then(|| group.id.clone()),
-            groups.on_point.clone(),
-        ),
+        (cursor.is_shown.then(|| group.id.clone()), groups.on_point.clone()),
         |(pointed, on_point)| {
             let on_point = pointed.is_some().then(|| on_point.clone());
-            on_point
-                .iter()
-                .for_each(|on_point| on_point.emit(pointed.clone()));
+            on_point.iter().for_each(|on_point| on_point.emit(pointed.clone()));
             move || on_point.iter().for_each(|on_point| on_point.emit(None))
         },
     );
     let facts = chip::describe(groups, group, cells.is_stale);
     let option_id = format!("{id}-{}", cursor.cell);
-    let ((x1, y1), (x2, y2)) = (
-        cells.corner(cursor.anchor.unwrap_or(cursor.cell)),
-        cells.corner(cursor.cell),
-    );
+    let ((x1, y1), (x2, y2)) =
+        (cells.corner(cursor.anchor.unwrap_or(cursor.cell)), cells.corner(cursor.cell));
     let outline = Area::new(
         x1.min(x2),
         y1.min(y2),
         (x2 - x1).abs() + cells.side,
         (y2 - y1).abs() + cells.side,
     );
-    let input = Input {
-        props: props.clone(),
-        node: node.clone(),
-        grid,
-        state,
-    };
+    let input = Input { props: props.clone(), node: node.clone(), grid, state };
     html! {
         <div ref={node} class="figure-part cluster-plot" role="listbox" tabindex="0" aria-label={&props.label} aria-multiselectable="true"
             aria-activedescendant={option_id.clone()}
@@ -112,9 +100,7 @@ impl Input {
     fn handler<E: 'static>(&self, handle: fn(&Self, Cursor, &E) -> Cursor) -> Callback<E> {
         let input = self.clone();
         Callback::from(move |event| {
-            input
-                .state
-                .set(handle(&input, input.state.within(input.grid), &event))
+            input.state.set(handle(&input, input.state.within(input.grid), &event))
         })
     }
 
@@ -124,19 +110,14 @@ impl Input {
             return self.select(cursor, event.shift_key());
         }
         let has_modifier = event.ctrl_key() || event.meta_key() || event.alt_key();
-        let Some(cell) = self
-            .grid
-            .after_key(cursor.cell, &event.key())
-            .filter(|_| !has_modifier)
+        let Some(cell) = self.grid.after_key(cursor.cell, &event.key()).filter(|_| !has_modifier)
         else {
             return cursor;
         };
         event.prevent_default();
         Cursor {
             cell,
-            anchor: event
-                .shift_key()
-                .then_some(cursor.anchor.unwrap_or(cursor.cell)),
+            anchor: event.shift_key().then_some(cursor.anchor.unwrap_or(cursor.cell)),
             is_shown: true,
             by_key: true,
         }
@@ -165,10 +146,7 @@ impl Input {
         };
         let _ = plot.set_pointer_capture(event.pointer_id());
         let cursor = self.point(cursor, event);
-        Cursor {
-            anchor: Some(cursor.cell),
-            ..cursor
-        }
+        Cursor { anchor: Some(cursor.cell), ..cursor }
     }
 
     fn release(&self, cursor: Cursor, event: &PointerEvent) -> Cursor {
@@ -182,33 +160,19 @@ impl Input {
     }
 
     fn leave<E>(&self, cursor: Cursor, _: &E) -> Cursor {
-        Cursor {
-            cell: cursor.cell,
-            ..Cursor::default()
-        }
+        Cursor { cell: cursor.cell, ..Cursor::default() }
     }
 
     fn select(&self, cursor: Cursor, extends: bool) -> Cursor {
-        let CellListProps {
-            groups,
-            cells: list,
-            ..
-        } = &self.props;
+        let CellListProps { groups, cells: list, .. } = &self.props;
         let scene = groups.run.scene();
-        let cells = self
-            .grid
-            .rectangle(cursor.anchor.unwrap_or(cursor.cell), cursor.cell);
-        let ids: Vec<_> = cells
-            .map(|cell| scene.groups[list.groups[cell]].id.clone())
-            .collect();
+        let cells = self.grid.rectangle(cursor.anchor.unwrap_or(cursor.cell), cursor.cell);
+        let ids: Vec<_> = cells.map(|cell| scene.groups[list.groups[cell]].id.clone()).collect();
         groups.on_select.emit(match ids.as_slice() {
             [id] if extends => SelectionChange::Toggle(id.clone()),
             _ => SelectionChange::Groups(ids),
         });
-        Cursor {
-            anchor: None,
-            ..cursor
-        }
+        Cursor { anchor: None, ..cursor }
     }
 }
 
@@ -224,17 +188,14 @@ struct TipProps {
 #[component]
 fn Tip(props: &TipProps) -> Html {
     let node = use_node_ref();
-    use_effect_with(
-        (node.clone(), props.top, props.scrolls),
-        |(node, top, scrolls)| {
-            let Some(tip) = node.cast::<HtmlElement>() else {
-                return;
-            };
-            let _ = tip.style().set_property("top", &format!("{top}px"));
-            if *scrolls {
-                dom::bring_into_view(&tip);
-            }
-        },
-    );
+    use_effect_with((node.clone(), props.top, props.scrolls), |(node, top, scrolls)| {
+        let Some(tip) = node.cast::<HtmlElement>() else {
+            return;
+        };
+        let _ = tip.style().set_property("top", &format!("{top}px"));
+        if *scrolls {
+            dom::bring_into_view(&tip);
+        }
+    });
     html! { <p ref={node} class="cluster-tooltip" aria-hidden="true">{ props.facts.join(" · ") }</p> }
 }

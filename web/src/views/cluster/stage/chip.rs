@@ -38,11 +38,7 @@ pub fn Chip(props: &ChipProps) -> Html {
     let select = groups.on_select.reform({
         let id = id();
         move |extends: bool| {
-            if extends {
-                SelectionChange::Toggle(id.clone())
-            } else {
-                SelectionChange::group(&id)
-            }
+            if extends { SelectionChange::Toggle(id.clone()) } else { SelectionChange::group(&id) }
         }
     });
     let onclick = select
@@ -54,13 +50,8 @@ pub fn Chip(props: &ChipProps) -> Html {
         }
     };
     let (pointed, opened) = (id(), id());
-    let point = groups
-        .on_point
-        .reform(move |is_on: bool| is_on.then(|| pointed.clone()));
-    let label = props
-        .copy
-        .clone()
-        .unwrap_or_else(|| describe(groups, group, false).join(", "));
+    let point = groups.on_point.reform(move |is_on: bool| is_on.then(|| pointed.clone()));
+    let label = props.copy.clone().unwrap_or_else(|| describe(groups, group, false).join(", "));
     // A row that appears under a resting pointer is entered without a move, and must not change the route.
     html! {
         <div ref={node} class="figure-part cluster-chip" role="button" tabindex={if props.is_first { "0" } else { "-1" }}
@@ -94,9 +85,9 @@ pub fn describe(groups: &GroupDisplay, group: &SceneGroup, is_stale: bool) -> Ve
 
 fn placement(run: &Run, group: &SceneGroup) -> String {
     match (run.flavor(), group.slot) {
-        (Flavor::Kafka, Some(partition)) => say(keys::CLUSTER_PARTITION)
-            .count("partition", partition)
-            .text(),
+        (Flavor::Kafka, Some(partition)) => {
+            say(keys::CLUSTER_PARTITION).count("partition", partition).text()
+        }
         _ if group.coordinator.is_none() => t(keys::CLUSTER_NO_COORDINATOR),
         _ if group.placed_by() == Some(Decider::Fallback) => t(keys::CLUSTER_BY_FALLBACK),
         _ => tell(&Mark::of_placement(group).label()),

@@ -51,16 +51,13 @@ const TABLE_HEIGHTS: Heights = (240, 480);
 #[hook]
 pub fn use_heights(stage: &StageProps, runs: &[ShownRun], frame: Frame) -> Heights {
     let document = &stage.document;
-    let rows = *use_memo(
-        (placements(runs), document.actions_started()),
-        |(own, started)| {
-            let last = started.saturating_sub(1)..*started;
-            let rows = own
-                .iter()
-                .map(|placement| placement.0.most_hosted(placement.0.states_of(last.clone())));
-            rows.max().unwrap_or_default()
-        },
-    );
+    let rows = *use_memo((placements(runs), document.actions_started()), |(own, started)| {
+        let last = started.saturating_sub(1)..*started;
+        let rows = own
+            .iter()
+            .map(|placement| placement.0.most_hosted(placement.0.states_of(last.clone())));
+        rows.max().unwrap_or_default()
+    });
     let (least, most) = match stage.options.table {
         true => TABLE_HEIGHTS,
         false => cluster::height_range(frame, document.primary().scene().brokers.len(), rows),
@@ -83,20 +80,9 @@ pub struct ClusterFiguresProps {
 
 #[component]
 pub fn ClusterFigures(
-    ClusterFiguresProps {
-        stage,
-        runs,
-        frame,
-        traced,
-        on_point,
-    }: &ClusterFiguresProps,
+    ClusterFiguresProps { stage, runs, frame, traced, on_point }: &ClusterFiguresProps,
 ) -> Html {
-    let StageProps {
-        document,
-        options,
-        selected,
-        ..
-    } = stage;
+    let StageProps { document, options, selected, .. } = stage;
     let forecast = use_forecast(document.clone());
     let chosen = use_state_eq(|| None::<usize>);
     // The conclusion is about the document's run, so a switch starts there.
@@ -113,11 +99,7 @@ pub fn ClusterFigures(
     let frame = Frame { height, ..*frame };
     let suggests_kill = count == 1
         && document.copy().is_none()
-        && stage
-            .result
-            .headline
-            .as_ref()
-            .is_none_or(|told| told.outcome.is_none())
+        && stage.result.headline.as_ref().is_none_or(|told| told.outcome.is_none())
         && document.primary().scene().unavailable().next().is_none()
         && !has_later_actions(document);
     let scenes = Vec::from_iter(runs.iter().map(|shown| shown.run.shared_scene()));
@@ -188,25 +170,16 @@ pub struct GroupDisplay {
 
 #[component]
 fn System(props: &SystemProps) -> Html {
-    let ShownRun {
-        run,
-        title,
-        summary,
-        is_own,
-        baseline,
-        at_risk,
-        phase_name,
-        ..
-    } = &props.shown;
+    let ShownRun { run, title, summary, is_own, baseline, at_risk, phase_name, .. } = &props.shown;
     let has_caption = props.scenes.len() > 1;
     let cards = travel::use_focus_on_group(run.shared_scene());
     let places = travel::use_places(props.frame);
     let section = use_area(Area::new(0, 0, props.frame.width, props.frame.height));
     let matches = use_matches(run.clone(), props.filter.clone());
-    let on_select = use_callback(
-        (props.on_select.clone(), run.flavor()),
-        |change, (on_select, flavor)| on_select.emit((*flavor, change)),
-    );
+    let on_select =
+        use_callback((props.on_select.clone(), run.flavor()), |change, (on_select, flavor)| {
+            on_select.emit((*flavor, change))
+        });
     let on_open = use_callback(
         (on_select.clone(), props.on_setting.clone()),
         |id: Arc<str>, (on_select, on_setting)| {
@@ -226,21 +199,14 @@ fn System(props: &SystemProps) -> Html {
         on_open,
     };
     let within = |content: Html| {
-        let class = classes!(
-            "cluster-system",
-            (props.frame.height == 0).then_some("any-height")
-        );
+        let class = classes!("cluster-system", (props.frame.height == 0).then_some("any-height"));
         html! { <section ref={&section} {class} aria-label={title.clone()}>{ content }</section> }
     };
     if props.options.table {
         return within(html! { <>if has_caption { <h2>{ title }</h2> }<GroupTable ..groups /></> });
     }
     let notes = props.note.clone().into_iter();
-    let no_brokers = run
-        .scene()
-        .brokers
-        .is_empty()
-        .then(|| t(keys::CLUSTER_NO_BROKERS));
+    let no_brokers = run.scene().brokers.is_empty().then(|| t(keys::CLUSTER_NO_BROKERS));
     let notes = Vec::from_iter(no_brokers.into_iter().chain(notes));
     let options = ClusterOptions {
         group: props.traced.drawn().map(|id| &**id),
@@ -300,10 +266,8 @@ impl Parts<'_> {
         Some(match &part.subject {
             Subject::Broker(index) => {
                 let id = scene.brokers[*index].id.clone();
-                let (key, is_selected) = (
-                    format!("broker {id}"),
-                    props.selected.broker.as_ref() == Some(&id),
-                );
+                let (key, is_selected) =
+                    (format!("broker {id}"), props.selected.broker.as_ref() == Some(&id));
                 html! { <Card {key} {area} name={run.broker_name(&id)} id={id.clone()} {is_selected}>{ self.content(part) }</Card> }
             }
             Subject::Unplaced => html! {
@@ -312,9 +276,7 @@ impl Parts<'_> {
             Subject::BrokerName(index) => {
                 let id = scene.brokers[*index].id.clone();
                 let label = run.broker_name(&id);
-                let onclick = groups
-                    .on_select
-                    .reform(move |_| SelectionChange::Broker(id.clone()));
+                let onclick = groups.on_select.reform(move |_| SelectionChange::Broker(id.clone()));
                 html! { <Placed key="name" {area}><button type="button" class="cluster-broker-name" {onclick}><span role="img" aria-label={label}>{ self.content(part) }</span></button></Placed> }
             }
             Subject::BrokerActions(index) => figure::controls(
@@ -333,9 +295,7 @@ impl Parts<'_> {
                     matches!(other.subject, Subject::Group(_)) || !other.description.is_empty()
                 };
                 let mut chips = card.parts.iter().filter(is_chip);
-                let turn = chips
-                    .position(|chip| chip.subject == part.subject)
-                    .unwrap_or_default();
+                let turn = chips.position(|chip| chip.subject == part.subject).unwrap_or_default();
                 let spot = travel::Spot {
                     in_card: area,
                     in_figure: part.area,
@@ -368,14 +328,13 @@ impl Parts<'_> {
                 // The pointer leaves a group on its way here, so the link is never for one that is only pointed at.
                 let id = props.traced.followed.as_ref().unwrap_or(drawn);
                 let class = classes!("link", "cluster-open", (id != drawn).then_some("aside"));
-                let label = say(keys::CLUSTER_OPEN_GROUP)
-                    .arg("group", names::clipped(id, 33))
-                    .text();
+                let label =
+                    say(keys::CLUSTER_OPEN_GROUP).arg("group", names::clipped(id, 33)).text();
                 let text = match area.width < NAMED_LINK_WIDTH {
                     true => t(keys::CLUSTER_OPEN),
-                    false => say(keys::CLUSTER_OPEN_NAMED)
-                        .arg("group", names::clipped(id, 22))
-                        .text(),
+                    false => {
+                        say(keys::CLUSTER_OPEN_NAMED).arg("group", names::clipped(id, 22)).text()
+                    }
                 };
                 let id = id.clone();
                 let onclick = groups.on_open.reform(move |_| id.clone());

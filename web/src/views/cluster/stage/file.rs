@@ -39,9 +39,7 @@ impl FileControls {
         let broker = |index: &usize| &self.scene.brokers[*index];
         let control = match subject {
             Subject::EditAssignment(FileControl::Text) => {
-                let onclick = self
-                    .on_setting
-                    .reform(|_| Setting::Editor(Some(Editor::Assignment)));
+                let onclick = self.on_setting.reform(|_| Setting::Editor(Some(Editor::Assignment)));
                 html! { <button type="button" class="link" {onclick}>{ t(keys::CLUSTER_EDIT) }</button> }
             }
             Subject::AddBroker => {
@@ -99,10 +97,7 @@ impl FileControls {
     }
 
     fn removal(&self, broker: &SceneBroker) -> Effect {
-        (
-            naming(keys::CLUSTER_LEAVE_BROKER_SET, broker),
-            remove(broker.id.clone(), &self.on_action),
-        )
+        (naming(keys::CLUSTER_LEAVE_BROKER_SET, broker), remove(broker.id.clone(), &self.on_action))
     }
 
     /// The controller derives the alive set from heartbeats, so the switch changes what the broker reports.
@@ -136,13 +131,7 @@ struct EntryButtonProps {
 /// A button over a drawn entry. It shows its effect on focus, and once the pointer has moved over it.
 /// `:hover` would also match when a menu closes above the button.
 #[component]
-fn EntryButton(
-    EntryButtonProps {
-        label,
-        hint,
-        on_click,
-    }: &EntryButtonProps,
-) -> Html {
+fn EntryButton(EntryButtonProps { label, hint, on_click }: &EntryButtonProps) -> Html {
     let is_pointed_at = use_state_eq(|| false);
     let setter = is_pointed_at.setter();
     let point = Callback::from(move |value| setter.set(value));
@@ -180,9 +169,6 @@ fn Entries(EntriesProps { file, input }: &EntriesProps) -> Html {
                 { for brokers.iter().map(|broker| item(file.removal(broker))) }
             </>
         },
-        Input::AliveSet => brokers
-            .iter()
-            .map(|broker| item(file.switch(broker)))
-            .collect(),
+        Input::AliveSet => brokers.iter().map(|broker| item(file.switch(broker))).collect(),
     }
 }

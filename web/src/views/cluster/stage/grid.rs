@@ -13,11 +13,7 @@ pub struct Grid {
 
 impl Grid {
     pub fn of(cells: &Cells) -> Self {
-        Self {
-            count: cells.groups.len(),
-            columns: cells.columns,
-            side: cells.side.into(),
-        }
+        Self { count: cells.groups.len(), columns: cells.columns, side: cells.side.into() }
     }
 
     pub fn last(self) -> usize {
@@ -37,11 +33,7 @@ impl Grid {
         let span = |a: usize, b: usize| a.min(b)..=a.max(b);
         let columns = span(first % self.columns, second % self.columns);
         span(first / self.columns, second / self.columns)
-            .flat_map(move |row| {
-                columns
-                    .clone()
-                    .map(move |column| row * self.columns + column)
-            })
+            .flat_map(move |row| columns.clone().map(move |column| row * self.columns + column))
             .filter(move |cell| *cell < self.count)
     }
 
@@ -65,11 +57,7 @@ mod tests {
     use super::*;
 
     /// Two rows: 0 1 2 and 3 4.
-    const GRID: Grid = Grid {
-        count: 5,
-        columns: 3,
-        side: 2.0,
-    };
+    const GRID: Grid = Grid { count: 5, columns: 3, side: 2.0 };
 
     #[test]
     fn points_and_rectangles_select_existing_cells() {

@@ -52,10 +52,7 @@ pub fn GroupStage(Stacked { stage, runs, frame }: &Stacked) -> Html {
             playbacks.iter().map(history).collect::<Vec<_>>()
         },
     ));
-    let only = runs
-        .first()
-        .filter(|_| runs.len() == 1)
-        .map(|shown| shown.run.clone());
+    let only = runs.first().filter(|_| runs.len() == 1).map(|shown| shown.run.clone());
     let phase_name = runs.first().and_then(|shown| shown.phase_name.clone());
     let state = Same(use_memo(
         (only.clone(), group.clone(), observed, phase_name),
@@ -68,11 +65,7 @@ pub fn GroupStage(Stacked { stage, runs, frame }: &Stacked) -> Html {
             })
         },
     ));
-    let time = if stage.document.is_playing() {
-        now - now % TICK_MS
-    } else {
-        now
-    };
+    let time = if stage.document.is_playing() { now - now % TICK_MS } else { now };
     let (of_figure, of_chart) = match (&only, stage.options.records) {
         // Compared runs have no figure, so their charts take the stage and there is no switch.
         (None, _) => ((-GAP, -GAP), (0, frame.height)),
@@ -100,9 +93,7 @@ pub fn GroupStage(Stacked { stage, runs, frame }: &Stacked) -> Html {
             Option::as_ref(state).map(|state| Same::new(group::draw(state, options)))
         },
     );
-    let has_history = histories
-        .iter()
-        .any(|(_, ownership)| !ownership.rows.is_empty());
+    let has_history = histories.iter().any(|(_, ownership)| !ownership.rows.is_empty());
     html! {
         <>
             if let Some((figure, run)) = Option::as_ref(&upper).zip(only) {
@@ -154,27 +145,14 @@ struct GroupFigureProps {
 }
 
 #[component]
-fn GroupFigure(
-    GroupFigureProps {
-        figure,
-        run,
-        group,
-        on_action,
-    }: &GroupFigureProps,
-) -> Html {
+fn GroupFigure(GroupFigureProps { figure, run, group, on_action }: &GroupFigureProps) -> Html {
     let consumers = use_memo((run.clone(), group.clone()), |(run, group)| {
         inspect::consumers(run.simulation(), group)
     });
     figure::drawing(figure, &|part, area| match &part.subject {
         Subject::ConsumerActions(id) => {
-            let consumer = consumers
-                .iter()
-                .find(|consumer| consumer.id == *id)?
-                .clone();
-            Some(figure::controls(
-                area,
-                html! { <ConsumerActions {consumer} {on_action} /> },
-            ))
+            let consumer = consumers.iter().find(|consumer| consumer.id == *id)?.clone();
+            Some(figure::controls(area, html! { <ConsumerActions {consumer} {on_action} /> }))
         }
         Subject::CoordinatorActions(id) => {
             let (label, edit) = match run.scene().broker(id)?.health {
@@ -202,29 +180,13 @@ struct RecordsProps {
 }
 
 #[component]
-fn Records(
-    RecordsProps {
-        histories,
-        frame,
-        now,
-    }: &RecordsProps,
-) -> Html {
+fn Records(RecordsProps { histories, frame, now }: &RecordsProps) -> Html {
     let count = histories.len().max(1) as i32;
-    let frame = Frame {
-        height: (frame.height - GAP * (count - 1)).max(0) / count,
-        ..*frame
-    };
+    let frame = Frame { height: (frame.height - GAP * (count - 1)).max(0) / count, ..*frame };
     let draw = |(title, ownership): &(String, Arc<Ownership>)| {
         let title = (histories.len() > 1).then_some(title.as_str());
-        let drawn = records::draw(
-            ownership,
-            RecordOptions {
-                frame,
-                now: *now,
-                title,
-                parts: None,
-            },
-        );
+        let drawn =
+            records::draw(ownership, RecordOptions { frame, now: *now, title, parts: None });
         figure::drawing(&Same::new(drawn), &|_, _| None)
     };
     histories.iter().map(draw).collect()

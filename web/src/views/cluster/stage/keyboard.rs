@@ -9,9 +9,8 @@ pub fn move_focus(event: KeyboardEvent) {
     if event.default_prevented() || event.ctrl_key() || event.meta_key() || event.alt_key() {
         return;
     }
-    if let Some(next) = event
-        .target_dyn_into()
-        .and_then(|focused| destination(&focused, &event.key()))
+    if let Some(next) =
+        event.target_dyn_into().and_then(|focused| destination(&focused, &event.key()))
     {
         event.prevent_default();
         dom::focus_element(&next);
@@ -20,10 +19,7 @@ pub fn move_focus(event: KeyboardEvent) {
 
 fn destination(focused: &Element, key: &str) -> Option<Element> {
     let card = focused.closest(".cluster-card").ok()??;
-    let row = dom::elements(&card, ROWS)
-        .iter()
-        .position(|row| row == focused)
-        .unwrap_or_default();
+    let row = dom::elements(&card, ROWS).iter().position(|row| row == focused).unwrap_or_default();
     let (card, row) = match key {
         "ArrowDown" => (card, row + 1),
         "ArrowUp" => (card, row.saturating_sub(1)),

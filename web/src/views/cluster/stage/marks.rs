@@ -13,8 +13,7 @@ use crate::widgets::figure;
 
 /// The group state at the coordinator.
 pub fn state(run: &Run, group: &SceneGroup) -> String {
-    run.group_state(&group.id)
-        .map_or_else(|| t(keys::CLUSTER_MARK_NOT_IN_MEMORY), str::to_owned)
+    run.group_state(&group.id).map_or_else(|| t(keys::CLUSTER_MARK_NOT_IN_MEMORY), str::to_owned)
 }
 
 pub fn consumer_totals(consumers: &[ConsumerStatus]) -> Html {
@@ -25,10 +24,7 @@ pub fn consumer_totals(consumers: &[ConsumerStatus]) -> Html {
             </span>
         }
     };
-    count_by_activity(consumers)
-        .into_iter()
-        .map(total)
-        .collect()
+    count_by_activity(consumers).into_iter().map(total).collect()
 }
 
 /// For example "2 consumers reading", for each activity.

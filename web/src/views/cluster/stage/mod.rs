@@ -114,11 +114,7 @@ fn Figures(FiguresProps { stage, runs }: &FiguresProps) -> Html {
         if browser::is_narrow() {
             frame.height = 0;
         }
-        let stacked = Stacked {
-            stage: stage.clone(),
-            runs: runs.clone(),
-            frame,
-        };
+        let stacked = Stacked { stage: stage.clone(), runs: runs.clone(), frame };
         match stage.group {
             Some(_) => html! { <group::GroupStage ..stacked /> },
             None => html! { <overview::ClusterStage ..stacked /> },

@@ -33,10 +33,7 @@ pub fn ClusterStage(Stacked { stage, runs, frame }: &Stacked) -> Html {
         of_chart,
         has_history(stage, runs).then(|| default(stage)),
     );
-    let sized = |height: i32| Frame {
-        height: height.max(0),
-        ..*frame
-    };
+    let sized = |height: i32| Frame { height: height.max(0), ..*frame };
     html! {
         <>
             if let Some(height) = figure {
@@ -69,10 +66,7 @@ fn default(stage: &StageProps) -> Shown {
     let is_restart = last.is_some_and(|last| document.rolling_restart_of(last).is_some());
     let is_failover = document.actions().last().is_some_and(|last| {
         !last.is_edit
-            && matches!(
-                last.kind,
-                ActionKind::Kill(_) | ActionKind::Stop(_) | ActionKind::Start(_)
-            )
+            && matches!(last.kind, ActionKind::Kill(_) | ActionKind::Stop(_) | ActionKind::Start(_))
     });
     let has_many = document.primary().scene().groups.len() > Density::NAMED_GROUPS_MAX;
     let needs_cards = stage.options.table

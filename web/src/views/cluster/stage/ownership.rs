@@ -32,13 +32,7 @@ pub struct OwnershipChartProps {
 
 #[component]
 pub fn OwnershipChart(
-    OwnershipChartProps {
-        stage,
-        histories,
-        frame,
-        group,
-        now,
-    }: &OwnershipChartProps,
+    OwnershipChartProps { stage, histories, frame, group, now }: &OwnershipChartProps,
 ) -> Html {
     let workload = stage.options.workload;
     let tracks = Same(use_memo(

@@ -25,12 +25,7 @@ pub fn NewPins(NewPinsProps { file, broker }: &NewPinsProps) -> Html {
     let broker = &file.scene.brokers[*broker];
     let is_pinned_here =
         |group: &SceneGroup| group.pinned && group.coordinator.as_ref() == Some(&broker.id);
-    let groups = Vec::from_iter(
-        file.scene
-            .groups
-            .iter()
-            .filter(|group| !is_pinned_here(group)),
-    );
+    let groups = Vec::from_iter(file.scene.groups.iter().filter(|group| !is_pinned_here(group)));
     let item = |group: &SceneGroup| html! { <MenuItem label={names::shown(&group.id)} on_select={pin(file, group, Some(broker))} /> };
     html! {
         <MenuGroup label={naming(keys::CLUSTER_PIN_TO, broker)}>
@@ -52,10 +47,7 @@ pub struct PinsProps {
 pub fn Pins(PinsProps { file, broker }: &PinsProps) -> Html {
     let scene = &file.scene;
     let indexes = broker.map_or(&scene.unplaced, |index| &scene.brokers[index].groups);
-    let groups = indexes
-        .iter()
-        .map(|index| &scene.groups[*index])
-        .filter(|group| group.pinned);
+    let groups = indexes.iter().map(|index| &scene.groups[*index]).filter(|group| group.pinned);
     // The menu's button disappears with the last pin, so the focus goes to the figure.
     let change = |group: &SceneGroup, to| {
         pin(file, group, to).reform(|()| browser::after_paint(|| dom::focus(".cluster-figures")))

@@ -17,10 +17,7 @@ use crate::widgets::same::Same;
 #[hook]
 pub fn use_heights(runs: &[ShownRun], frame: Frame) -> Heights {
     *use_memo((placements(runs), frame.width), |(own, _)| {
-        placement::height_range(
-            frame,
-            &Vec::from_iter(own.iter().map(|placement| &*placement.0)),
-        )
+        placement::height_range(frame, &Vec::from_iter(own.iter().map(|placement| &*placement.0)))
     })
 }
 
@@ -37,38 +34,17 @@ pub struct PlacementChartProps {
 
 #[component]
 pub fn PlacementChart(
-    PlacementChartProps {
-        stage,
-        runs,
-        frame,
-        traced,
-        marks_risk,
-    }: &PlacementChartProps,
+    PlacementChartProps { stage, runs, frame, traced, marks_risk }: &PlacementChartProps,
 ) -> Html {
     let document = &stage.document;
-    let preview = stage
-        .preview
-        .clone()
-        .filter(|_| stage.options.comparison.is_none());
-    let titles = Vec::from_iter(
-        runs.iter()
-            .map(|shown| (runs.len() > 1).then(|| shown.title.clone())),
-    );
+    let preview = stage.preview.clone().filter(|_| stage.options.comparison.is_none());
+    let titles =
+        Vec::from_iter(runs.iter().map(|shown| (runs.len() > 1).then(|| shown.title.clone())));
     // Among many groups, the line of one that the user has not chosen would only hide the bands.
     let has_few = document.primary().scene().groups.len() <= Density::NAMED_GROUPS_MAX;
-    let traced = traced
-        .clone()
-        .filter(|id| has_few || stage.selected.groups.contains(id));
+    let traced = traced.clone().filter(|id| has_few || stage.selected.groups.contains(id));
     let chart = use_memo(
-        (
-            placements(runs),
-            titles,
-            preview,
-            traced,
-            *frame,
-            stage.stretch(),
-            *marks_risk,
-        ),
+        (placements(runs), titles, preview, traced, *frame, stage.stretch(), *marks_risk),
         |(_, titles, preview, traced, frame, stretch, marks_risk)| {
             let track = |(shown, title): (&ShownRun, &Option<String>)| match preview
                 .as_ref()
@@ -82,13 +58,9 @@ pub fn PlacementChart(
                 .within(stretch.clone().unwrap_or(0..u64::MAX)),
             };
             let tracks = runs.iter().zip(titles).map(track);
-            let tracks = Vec::from_iter(tracks.map(|track| {
-                if *marks_risk {
-                    track
-                } else {
-                    track.without_risk()
-                }
-            }));
+            let tracks = Vec::from_iter(
+                tracks.map(|track| if *marks_risk { track } else { track.without_risk() }),
+            );
             let chart = placement::over_time(*frame, &tracks, traced.as_deref());
             (Same::new(chart.figure.clone()), chart)
         },

@@ -53,17 +53,13 @@ fn groups_at_risk(headline: Option<&Headline>, flavor: Flavor) -> GroupsAtRisk {
 }
 
 pub fn placements(runs: &[ShownRun]) -> Vec<SameArc<Placement>> {
-    runs.iter()
-        .map(|shown| SameArc(shown.run.placement().clone()))
-        .collect()
+    runs.iter().map(|shown| SameArc(shown.run.placement().clone())).collect()
 }
 
 /// The time that the figures show. At the document's end, compared runs are at their own, which may be later.
 pub fn shown_time(document: &Document, runs: &[ShownRun]) -> u64 {
     let others = runs.iter().filter_map(|shown| shown.other.as_ref());
-    others
-        .map(|other| other.now())
-        .fold(document.now(), u64::max)
+    others.map(|other| other.now()).fold(document.now(), u64::max)
 }
 
 /// The document's systems.
@@ -71,15 +67,7 @@ pub fn of_document(stage: &StageProps) -> Vec<ShownRun> {
     // A summary is about the result, which the figure of a phase does not show yet.
     let is_over = !stage.document.is_within_phases();
     let summary = |index: usize| {
-        stage
-            .result
-            .headline
-            .as_ref()
-            .filter(|_| is_over)?
-            .summaries
-            .get(index)?
-            .as_ref()
-            .map(tell)
+        stage.result.headline.as_ref().filter(|_| is_over)?.summaries.get(index)?.as_ref().map(tell)
     };
     let runs = stage.document.runs().iter().enumerate();
     let shown = runs.map(|(index, run)| ShownRun {
@@ -142,10 +130,7 @@ pub fn Compared(ComparedProps { stage, comparison }: &ComparedProps) -> Html {
     };
     let (result, is_pending) = use_background(inputs, simulate);
     let followers = use_memo(result.clone(), |result| {
-        let others = result
-            .iter()
-            .flatten()
-            .flat_map(|others| others.iter().cloned());
+        let others = result.iter().flatten().flat_map(|others| others.iter().cloned());
         RefCell::new(others.collect::<Vec<_>>())
     });
     let others = use_memo((document.clone(), result.clone()), |(document, _)| {
@@ -153,11 +138,7 @@ pub fn Compared(ComparedProps { stage, comparison }: &ComparedProps) -> Html {
             session.follow(document);
             shown(title.clone(), session, false)
         };
-        followers
-            .borrow_mut()
-            .iter_mut()
-            .map(follow)
-            .collect::<Vec<_>>()
+        followers.borrow_mut().iter_mut().map(follow).collect::<Vec<_>>()
     });
     let current = result
         .clone()
@@ -171,19 +152,16 @@ pub fn Compared(ComparedProps { stage, comparison }: &ComparedProps) -> Html {
         };
         Vec::from_iter(others.iter().flat_map(|all| all.iter()).map(at_risk))
     });
-    let contrast = use_memo(
-        (stage.result.clone(), current, title.clone()),
-        |(told, others, title)| {
+    let contrast =
+        use_memo((stage.result.clone(), current, title.clone()), |(told, others, title)| {
             let (name, mut baseline) = others.as_ref()?.last()?.clone();
             baseline.follow(&told.session);
             let titles = [title, &name].map(|title| value::name(title));
             Some(Same::new(told.session.contrast_with(&baseline, titles)))
-        },
-    );
-    use_effect_with(
-        ((*contrast).clone(), stage.on_contrast.clone()),
-        |(contrast, report)| report.emit(contrast.clone()),
-    );
+        });
+    use_effect_with(((*contrast).clone(), stage.on_contrast.clone()), |(contrast, report)| {
+        report.emit(contrast.clone())
+    });
     let mut runs = Vec::clone(&others);
     for (shown, at_risk) in runs.iter_mut().zip(others_at_risk.iter()) {
         shown.at_risk = at_risk.clone();
@@ -200,10 +178,7 @@ pub fn Compared(ComparedProps { stage, comparison }: &ComparedProps) -> Html {
         own.baseline = Some(other.run.clone());
     }
     let scenes = runs.iter().map(|shown| {
-        (
-            shown.run.shared_scene(),
-            shown.baseline.as_ref().map(RunState::shared_scene),
-        )
+        (shown.run.shared_scene(), shown.baseline.as_ref().map(RunState::shared_scene))
     });
     let summaries = use_memo(scenes.collect::<Vec<_>>(), |scenes| {
         scenes

@@ -19,10 +19,10 @@ pub fn GroupTable(props: &GroupDisplay) -> Html {
     let run = &props.run;
     let sort = use_state_eq(|| (0, false));
     // Rows keep their order while only group states change.
-    let rows = Same(use_memo(
-        (run.shared_scene(), props.matches.clone(), *sort),
-        |(_, matches, sort)| sorted(run, matches, *sort),
-    ));
+    let rows =
+        Same(use_memo((run.shared_scene(), props.matches.clone(), *sort), |(_, matches, sort)| {
+            sorted(run, matches, *sort)
+        }));
     let cells = use_callback(
         (run.clone(), rows.clone(), props.at_risk.clone()),
         |row: usize, (run, rows, at_risk)| {
@@ -38,19 +38,11 @@ pub fn GroupTable(props: &GroupDisplay) -> Html {
     );
     let onsort = use_callback(sort.setter(), |next: Sort, sort| sort.set(next));
     let selected = match props.selected.groups.as_slice() {
-        [id] => rows
-            .iter()
-            .position(|index| run.scene().groups[*index].id == *id),
+        [id] => rows.iter().position(|index| run.scene().groups[*index].id == *id),
         _ => None,
     };
-    let columns = if run.flavor() == Flavor::Kaas {
-        KAAS_COLUMNS
-    } else {
-        KAFKA_COLUMNS
-    };
-    let label = say(keys::CLUSTER_GROUPS_OF)
-        .arg("broker", run.flavor().name())
-        .text();
+    let columns = if run.flavor() == Flavor::Kaas { KAAS_COLUMNS } else { KAFKA_COLUMNS };
+    let label = say(keys::CLUSTER_GROUPS_OF).arg("broker", run.flavor().name()).text();
     let is_at_risk = |index: &usize| props.at_risk.contains(&run.scene().groups[*index].id);
     html! {
         if !rows.is_empty() {
@@ -96,11 +88,8 @@ fn sorted(run: &Run, matches: &[bool], (column, descending): Sort) -> Vec<usize>
 fn cells(run: &Run, group: &SceneGroup, is_at_risk: bool) -> Html {
     let risk = is_at_risk.then(|| tell(&risk_label()));
     let stale_on = Vec::from_iter(group.stale_on.iter().map(|id| run.broker_name(id)));
-    let cause = |decider: Decider| {
-        say(keys::CLUSTER_DECIDER)
-            .arg("decider", decider.as_str())
-            .text()
-    };
+    let cause =
+        |decider: Decider| say(keys::CLUSTER_DECIDER).arg("decider", decider.as_str()).text();
     let placement = match group.epoch {
         Some(epoch) => Some(say(keys::CLUSTER_BY_PIN).arg("epoch", epoch).text()),
         None => group.placed_by().map(|decider| tell(&decided_by(decider))),
@@ -128,27 +117,15 @@ fn cells(run: &Run, group: &SceneGroup, is_at_risk: bool) -> Html {
 }
 
 const fn narrow(name: Key) -> Column {
-    Column {
-        name,
-        class: "cluster-column-narrow",
-    }
+    Column { name, class: "cluster-column-narrow" }
 }
 
 const fn medium(name: Key) -> Column {
-    Column {
-        name,
-        class: "cluster-column-medium",
-    }
+    Column { name, class: "cluster-column-medium" }
 }
 
-const GROUP: Column = Column {
-    name: keys::CLUSTER_COLUMN_GROUP,
-    class: "",
-};
-const STATE: Column = Column {
-    name: keys::CLUSTER_COLUMN_STATE,
-    class: "cluster-column-wide",
-};
+const GROUP: Column = Column { name: keys::CLUSTER_COLUMN_GROUP, class: "" };
+const STATE: Column = Column { name: keys::CLUSTER_COLUMN_STATE, class: "cluster-column-wide" };
 
 /// The index of the column with the cause of a move.
 const CAUSE_COLUMN: usize = 3;
@@ -161,14 +138,8 @@ const KAAS_COLUMNS: &[Column] = &[
     STATE,
     medium(keys::CLUSTER_COLUMN_CONSUMERS),
     narrow(keys::CLUSTER_COLUMN_STALE),
-    Column {
-        name: keys::CLUSTER_COLUMN_SLOT,
-        class: "cluster-column-number",
-    },
-    Column {
-        name: keys::CLUSTER_COLUMN_PLACEMENT,
-        class: "cluster-column-wide",
-    },
+    Column { name: keys::CLUSTER_COLUMN_SLOT, class: "cluster-column-number" },
+    Column { name: keys::CLUSTER_COLUMN_PLACEMENT, class: "cluster-column-wide" },
     narrow(keys::CLUSTER_COLUMN_HASH),
     narrow(keys::CLUSTER_COLUMN_SWEPT),
 ];
@@ -180,8 +151,5 @@ const KAFKA_COLUMNS: &[Column] = &[
     STATE,
     medium(keys::CLUSTER_COLUMN_CONSUMERS),
     narrow(keys::CLUSTER_COLUMN_STALE),
-    Column {
-        name: keys::CLUSTER_COLUMN_PARTITION,
-        class: "cluster-column-wide",
-    },
+    Column { name: keys::CLUSTER_COLUMN_PARTITION, class: "cluster-column-wide" },
 ];

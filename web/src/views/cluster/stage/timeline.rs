@@ -28,10 +28,8 @@ pub fn SeekableChart(props: &SeekableChartProps) -> Html {
     let latest = use_mut_ref(|| None);
     latest.replace(Some((props.stage.document.clone(), props.scale.clone())));
     let on_seek = use_callback(props.stage.on_action.clone(), move |x, on_action| {
-        let position = latest
-            .borrow()
-            .as_ref()
-            .map(|(document, scale)| scale.position_at(document, x));
+        let position =
+            latest.borrow().as_ref().map(|(document, scale)| scale.position_at(document, x));
         if let Some(position) = position {
             on_action.emit(DocumentAction::Seek(position));
         }
@@ -60,11 +58,7 @@ fn ChartBody(ChartBodyProps { figure, on_seek }: &ChartBodyProps) -> Html {
             Subject::Track => ("cluster-lanes", None),
             Subject::Plot(..) => (
                 "cluster-chart",
-                Some(
-                    say(keys::CLUSTER_CHART_OF)
-                        .arg("summary", &part.description)
-                        .text(),
-                ),
+                Some(say(keys::CLUSTER_CHART_OF).arg("summary", &part.description).text()),
             ),
             _ => return None,
         };
@@ -93,10 +87,7 @@ fn Scrubber(props: &ScrubberProps) -> Html {
     let handler = |seeks: fn(&PointerEvent, &Element) -> bool| {
         let (node, on_seek) = (node.clone(), props.on_seek.clone());
         move |event: PointerEvent| {
-            if let Some(element) = node
-                .cast::<Element>()
-                .filter(|element| seeks(&event, element))
-            {
+            if let Some(element) = node.cast::<Element>().filter(|element| seeks(&event, element)) {
                 on_seek.emit(
                     left + event.client_x()
                         - element.get_bounding_client_rect().left().round() as i32,

@@ -26,10 +26,8 @@ impl Traced {
 #[hook]
 pub fn use_traced(stage: &StageProps, runs: &[ShownRun]) -> (Traced, Callback<Option<Arc<str>>>) {
     let selected = stage.selected.groups.first().cloned();
-    let (pointed, context) = (
-        use_state_eq(|| None),
-        (stage.document.actions_started(), selected.clone()),
-    );
+    let (pointed, context) =
+        (use_state_eq(|| None), (stage.document.actions_started(), selected.clone()));
     let on_point = use_callback(
         (pointed.setter(), context.clone()),
         |group: Option<Arc<str>>, (pointed, context)| {
@@ -40,9 +38,7 @@ pub fn use_traced(stage: &StageProps, runs: &[ShownRun]) -> (Traced, Callback<Op
     let scenes = Vec::from_iter(runs.iter().map(|shown| shown.run.shared_scene()));
     let notable = use_memo((scenes, own.run.phase_group().cloned()), |(scenes, _)| {
         let scenes = Vec::from_iter(scenes.iter().map(|scene| &*scene.0));
-        ClusterState::of_run(&own.run)
-            .notable_group_among(&scenes)
-            .cloned()
+        ClusterState::of_run(&own.run).notable_group_among(&scenes).cloned()
     });
 
     let followed = stage.result.followed.clone().filter(|id| {

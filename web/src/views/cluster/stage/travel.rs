@@ -101,9 +101,7 @@ pub fn use_focus_on_group(scene: SameArc<Scene>) -> NodeRef {
     };
     let id = |chip: &Element| chip.get_attribute("data-group");
     // During a render, the document still shows the previous scene.
-    let focused = use_memo(scene.clone(), |_| {
-        id(&chips(&cards, "[data-group]:focus").next()?)
-    });
+    let focused = use_memo(scene.clone(), |_| id(&chips(&cards, "[data-group]:focus").next()?));
     use_effect_with((scene, cards.clone()), move |(_, cards)| {
         if focused.is_some()
             && dom::find(":focus").is_none()

@@ -61,10 +61,7 @@ pub fn laid_out(
 
 /// A screen reader gets the whole conclusion as one heading, because it does not see the costs beside it.
 fn conclusion(told: &Answer, brief: &Brief) -> Html {
-    let class = classes!(
-        "answer-conclusion",
-        (!brief.starts_with_name).then_some("story-capital")
-    );
+    let class = classes!("answer-conclusion", (!brief.starts_with_name).then_some("story-capital"));
     html! {
         <>
             <p class="story-action" aria-hidden="true">{ answer::tone_icon(told.tone) }{ answer::text(told, &brief.action) }</p>

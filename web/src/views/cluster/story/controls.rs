@@ -96,10 +96,7 @@ pub(super) fn is_in_past(document: &Document) -> bool {
 /// Arrow keys move by event, because many share a millisecond.
 fn slider(document: &Document, on_action: &Callback<DocumentAction>) -> Html {
     let oninput = filter_map(on_action, |event: InputEvent| {
-        dom::value(&event)
-            .parse()
-            .ok()
-            .map(DocumentAction::SeekTime)
+        dom::value(&event).parse().ok().map(DocumentAction::SeekTime)
     });
     let onkeydown = filter_map(on_action, |event: KeyboardEvent| {
         let action = match event.key().as_str() {
@@ -146,11 +143,8 @@ fn commands(props: &ControlsProps, toggle: &Callback<()>) -> Vec<Command> {
             props.emit(|_| DocumentAction::PreviousPhase),
         )
         .keys(&[","]),
-        Command::new(
-            t(keys::CLUSTER_NEXT_PHASE),
-            props.emit(|_| DocumentAction::NextPhase),
-        )
-        .keys(&["."]),
+        Command::new(t(keys::CLUSTER_NEXT_PHASE), props.emit(|_| DocumentAction::NextPhase))
+            .keys(&["."]),
         Command::new(
             t(keys::DRAWER_TO_START),
             props.emit(|document| DocumentAction::SeekFrame(document.primary().flavor(), 0)),

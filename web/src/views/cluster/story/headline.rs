@@ -49,9 +49,7 @@ pub fn Headline(props: &HeadlineProps) -> Html {
     let compared =
         (props.compared.as_ref()).filter(|_| Example::question(&props.document).is_none());
     use_markdown(
-        compared
-            .cloned()
-            .map(|answer| Callback::from(move |()| answer.markdown(3, locale()))),
+        compared.cloned().map(|answer| Callback::from(move |()| answer.markdown(3, locale()))),
     );
     let (top, details) = match (compared, opening::of(props), told) {
         (Some(compared), ..) => {
@@ -95,12 +93,7 @@ pub(super) fn links(props: &HeadlineProps) -> Html {
     };
     let explain = |label, id: &Arc<str>| {
         let id = id.clone();
-        link(
-            label,
-            &props
-                .on_select
-                .reform(move |()| SelectionChange::Explain(id.clone())),
-        )
+        link(label, &props.on_select.reform(move |()| SelectionChange::Explain(id.clone())))
     };
     let Some(outcome) = props.outcome() else {
         let first = scene.unavailable().next();
@@ -118,13 +111,8 @@ pub(super) fn links(props: &HeadlineProps) -> Html {
         Some((_, ErrorCode::UnsupportedVersion))
     );
     // A broker lists its moved groups first.
-    let firsts = scene
-        .brokers
-        .iter()
-        .filter_map(|broker| broker.groups.first());
-    let moved = firsts
-        .map(|index| &scene.groups[*index])
-        .find(|group| group.moved);
+    let firsts = scene.brokers.iter().filter_map(|broker| broker.groups.first());
+    let moved = firsts.map(|index| &scene.groups[*index]).find(|group| group.moved);
     html! {
         <>
             if let Some(hint) = hint { <p>{ t(hint) }</p> }

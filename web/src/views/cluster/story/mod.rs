@@ -90,12 +90,8 @@ pub fn use_action_result(
 ) -> Same<ActionResult> {
     // The followed group by the number of actions, so that Undo brings the earlier one back.
     let history = use_mut_ref(BTreeMap::<usize, Option<Arc<str>>>::new);
-    let playbacks = Vec::from_iter(
-        document
-            .runs()
-            .iter()
-            .map(|run| SameArc(run.playback().clone())),
-    );
+    let playbacks =
+        Vec::from_iter(document.runs().iter().map(|run| SameArc(run.playback().clone())));
     // A lab's time passes without new frames.
     let live = document.is_live().then(|| document.clone());
     let told = use_memo(
@@ -123,9 +119,7 @@ pub fn use_action_result(
             let followed = chosen.or(affected).or(kept).or(next).cloned();
             history.insert(actions, followed.clone());
             // A scenario as it was opened has the answer of `run`.
-            let first = followed
-                .as_deref()
-                .filter(|_| chosen.is_some() || session.can_undo());
+            let first = followed.as_deref().filter(|_| chosen.is_some() || session.can_undo());
             let headline = session.headline_following(group.as_deref(), first);
             let early_commit = (headline.as_ref())
                 .and_then(|told| session.early_commit(told, followed.as_deref()));

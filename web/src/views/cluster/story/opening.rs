@@ -24,21 +24,14 @@ pub(super) fn of(props: &HeadlineProps) -> Option<(Html, Html)> {
     }
     let is_about_copy = props.group.is_none() || document.tables().is_some();
     if document.is_real_cluster() && is_about_copy && !document.can_undo() {
-        let diagnose = props
-            .on_navigate
-            .reform(|()| Navigation::Show(View::Diagnose));
+        let diagnose = props.on_navigate.reform(|()| Navigation::Show(View::Diagnose));
         let change_design =
             (props.on_navigate).reform(|()| Setting::Editor(Some(Editor::Rules)).into());
         let hint = html! { <div class="story-links"><p>{ t(keys::STORY_COPY_HINT) }</p>{ link(t(keys::STORY_COPY_STEPS), &diagnose) }if document.volume().is_some() { { link(t(keys::DESIGN_TITLE), &change_design) } }if props.outcome().is_none() { { links(props) } }</div> };
-        return Some((
-            html! { <Verdict document={document.clone()} is_heading=true /> },
-            hint,
-        ));
+        return Some((html! { <Verdict document={document.clone()} is_heading=true /> }, hint));
     }
-    if let Some(group) = props
-        .group
-        .as_ref()
-        .filter(|_| !has_later_actions(session) && props.outcome().is_none())
+    if let Some(group) =
+        props.group.as_ref().filter(|_| !has_later_actions(session) && props.outcome().is_none())
     {
         return plain(
             say(keys::STORY_GROUP).name("group", group).text(),
@@ -54,21 +47,12 @@ pub(super) fn of(props: &HeadlineProps) -> Option<(Html, Html)> {
         return None;
     }
     let question = t(keys::STORY_QUESTION);
-    let tour = props
-        .on_navigate
-        .reform(|()| Navigation::Present(Some(TOUR)));
-    match (
-        document.lab(),
-        session.actions().get(session.actions_started()),
-    ) {
+    let tour = props.on_navigate.reform(|()| Navigation::Present(Some(TOUR)));
+    match (document.lab(), session.actions().get(session.actions_started())) {
         (Some(lab), _) if lab.drill.is_some() => plain(t(keys::LAB_DRILL), Html::default()),
         (Some(_), _) => plain(question, lab_hint(document.primary())),
         (None, Some(next)) => plain(
-            if next.is_edit {
-                question
-            } else {
-                document.title()
-            },
+            if next.is_edit { question } else { document.title() },
             t(keys::STORY_HINT_PAUSED).into(),
         ),
         (None, None) => Some((
@@ -99,10 +83,7 @@ fn suggestions(props: &HeadlineProps) -> Html {
             dom::focus(".cluster-figures");
             // On a phone, the suggestions are below the figure.
             dom::find(".header").iter().for_each(dom::bring_into_view);
-            actions
-                .iter()
-                .cloned()
-                .for_each(|action| on_action.emit(action));
+            actions.iter().cloned().for_each(|action| on_action.emit(action));
         };
         html! { <li><button type="button" {onclick}><b>{ t(title) }</b>{ " " }{ t(question) }</button></li> }
     };

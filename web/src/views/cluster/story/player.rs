@@ -44,11 +44,7 @@ pub fn use_player(
     );
     on_action.reform(move |()| {
         pressed_play.replace(true);
-        if is_playing {
-            DocumentAction::Pause
-        } else {
-            DocumentAction::Play
-        }
+        if is_playing { DocumentAction::Pause } else { DocumentAction::Play }
     })
 }
 
@@ -61,29 +57,22 @@ pub struct Ticker {
 
 impl Ticker {
     pub fn start(speed: f64, on_action: Callback<DocumentAction>) -> Rc<Self> {
-        let ticker = Rc::new(Self {
-            speed,
-            on_action,
-            frame: RefCell::default(),
-        });
+        let ticker = Rc::new(Self { speed, on_action, frame: RefCell::default() });
         ticker.schedule(None);
         ticker
     }
 
     fn schedule(self: &Rc<Self>, previous_ms: Option<f64>) {
         let ticker = Rc::downgrade(self);
-        self.frame
-            .replace(Some(request_animation_frame(move |now_ms| {
-                let Some(ticker) = ticker.upgrade() else {
-                    return;
-                };
-                ticker.schedule(Some(now_ms));
-                if let Some(previous_ms) = previous_ms {
-                    let elapsed = (now_ms - previous_ms).min(FRAME_MAX_MS) * ticker.speed;
-                    ticker
-                        .on_action
-                        .emit(DocumentAction::Tick(elapsed.ceil() as u32));
-                }
-            })));
+        self.frame.replace(Some(request_animation_frame(move |now_ms| {
+            let Some(ticker) = ticker.upgrade() else {
+                return;
+            };
+            ticker.schedule(Some(now_ms));
+            if let Some(previous_ms) = previous_ms {
+                let elapsed = (now_ms - previous_ms).min(FRAME_MAX_MS) * ticker.speed;
+                ticker.on_action.emit(DocumentAction::Tick(elapsed.ceil() as u32));
+            }
+        })));
     }
 }

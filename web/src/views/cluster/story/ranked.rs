@@ -38,13 +38,7 @@ impl PartialEq for Inputs {
 
 #[component]
 pub fn Ranked(
-    RankedProps {
-        headline,
-        comparison,
-        group,
-        takeover,
-        on_setting,
-    }: &RankedProps,
+    RankedProps { headline, comparison, group, takeover, on_setting }: &RankedProps,
 ) -> Html {
     let document = &headline.document;
     let inputs = Inputs(

@@ -28,12 +28,8 @@ pub struct StepsProps {
 #[component]
 pub fn Steps(props: &StepsProps) -> Html {
     let document = &props.document;
-    let playbacks = Vec::from_iter(
-        document
-            .runs()
-            .iter()
-            .map(|run| SameArc(run.playback().clone())),
-    );
+    let playbacks =
+        Vec::from_iter(document.runs().iter().map(|run| SameArc(run.playback().clone())));
     let paused = (!document.is_playing()).then(|| document.position());
     let place = (
         playbacks,
@@ -49,17 +45,12 @@ pub fn Steps(props: &StepsProps) -> Html {
         let state = (is_at_action && !document.is_playing_edit())
             .then(|| document.headline(group.as_deref()))
             .flatten();
-        (
-            Same::new(document.story()),
-            state.map(|state| state.answer.conclusion),
-        )
+        (Same::new(document.story()), state.map(|state| state.answer.conclusion))
     });
     use_effect_with((document.actions_started(), document.phase_index()), |_| {
         // A phone has no room for all brokers, so it follows the place where the phase happens.
         let name = dom::find(".figure-part[style]:has(> svg > .phase-name)");
-        name.iter()
-            .filter(|_| browser::is_narrow())
-            .for_each(dom::bring_into_view);
+        name.iter().filter(|_| browser::is_narrow()).for_each(dom::bring_into_view);
     });
     use_kept_focus(".story-steps", ".story-steps [aria-current]");
     let (story, state) = (*memo).clone();
@@ -95,12 +86,7 @@ struct ListProps {
 #[component]
 fn List(props: &ListProps) -> Html {
     use_effect_with(
-        (
-            props.story.current,
-            props.story.lines.len(),
-            props.is_brief,
-            props.is_in_past,
-        ),
+        (props.story.current, props.story.lines.len(), props.is_brief, props.is_in_past),
         |(.., is_in_past)| {
             reveal();
             scroll_column(*is_in_past);
@@ -109,16 +95,12 @@ fn List(props: &ListProps) -> Html {
     let item = |(index, line): (usize, &StoryLine)| {
         let is_current = Some(index) == props.story.current;
         let class = classes!(
-            ["", "within", "within twice"]
-                .get(usize::from(line.depth))
-                .copied(),
+            ["", "within", "within twice"].get(usize::from(line.depth)).copied(),
             line.is_phase.then_some("phase"),
             (Some(index) > props.story.current).then_some("later")
         );
         let target = line.target;
-        let above = props.story.lines[..index]
-            .last()
-            .filter(|_| !props.is_brief);
+        let above = props.story.lines[..index].last().filter(|_| !props.is_brief);
         let time = time_of(&props.story, index);
         let is_simultaneous = above.is_some_and(|above| {
             above.start.time() == line.start.time() || time_of(&props.story, index - 1) == time
@@ -139,16 +121,9 @@ fn List(props: &ListProps) -> Html {
         }
     };
     let listed = (props.listed.iter()).map(|index| (*index, &props.story.lines[*index]));
-    let current = props
-        .story
-        .current
-        .and_then(|index| props.story.lines.get(index));
-    let spoken = current.map(|line| {
-        [
-            Some(&line.title),
-            line.caption.as_ref().or(props.state.as_ref()),
-        ]
-    });
+    let current = props.story.current.and_then(|index| props.story.lines.get(index));
+    let spoken =
+        current.map(|line| [Some(&line.title), line.caption.as_ref().or(props.state.as_ref())]);
     html! {
         <nav class={classes!("story-steps", props.is_brief.then_some("brief"))} aria-label={t(keys::CLUSTER_TIMELINE)}>
             if !props.is_brief { <h2 class="story-heading">{ t(keys::STORY_WHAT_HAPPENED) }</h2> }
@@ -170,19 +145,13 @@ fn time_of(story: &Story, index: usize) -> Option<String> {
 
 /// Scrolls the list, and not the page, to the current line.
 fn reveal() {
-    let (Some(list), Some(line)) = (
-        dom::find(".story-steps ol"),
-        dom::find(".story-steps li:has([aria-current])"),
-    ) else {
+    let (Some(list), Some(line)) =
+        (dom::find(".story-steps ol"), dom::find(".story-steps li:has([aria-current])"))
+    else {
         return;
     };
-    let (outer, inner) = (
-        list.get_bounding_client_rect(),
-        line.get_bounding_client_rect(),
-    );
-    let distance = (inner.bottom() - outer.bottom())
-        .max(0.0)
-        .min(inner.top() - outer.top());
+    let (outer, inner) = (list.get_bounding_client_rect(), line.get_bounding_client_rect());
+    let distance = (inner.bottom() - outer.bottom()).max(0.0).min(inner.top() - outer.top());
     list.set_scroll_top(list.scroll_top() + distance.ceil() as i32);
 }
 

@@ -21,11 +21,7 @@ pub fn lesson(found: &DiagnosedCause) -> Option<Navigation> {
 }
 
 fn links(found: &DiagnosedCause, on_navigate: &Callback<Navigation>) -> Html {
-    let (id, client, navigate) = (
-        found.runbook_entry(),
-        found.client_name(),
-        on_navigate.clone(),
-    );
+    let (id, client, navigate) = (found.runbook_entry(), found.client_name(), on_navigate.clone());
     html! {
         <>
             if let Some(lesson) = lesson(found) {
@@ -69,10 +65,7 @@ pub fn Incident(IncidentProps { logs, index }: &IncidentProps) -> Html {
 /// One row with the start of a log line. It opens into the whole line and its place.
 fn marked_line(title: String, line: &LogLine) -> Html {
     let start = names::visible(&line.text).into_owned();
-    disclosure(
-        html! { <>{ title }<samp aria-hidden="true">{ start }</samp></> },
-        quote(line),
-    )
+    disclosure(html! { <>{ title }<samp aria-hidden="true">{ start }</samp></> }, quote(line))
 }
 
 #[derive(PartialEq, Properties)]

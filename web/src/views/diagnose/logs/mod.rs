@@ -39,10 +39,8 @@ pub fn LogReport(props: &LogReportProps) -> Html {
     // The answer replaces the control that had the focus.
     use_effect_with(props.logs.clone(), |_| dom::focus(".report-answer"));
     let investigation = &props.logs.investigation;
-    let tab = TABS
-        .iter()
-        .position(|(name, _)| *name == props.options.get("tab"))
-        .unwrap_or_default();
+    let tab =
+        TABS.iter().position(|(name, _)| *name == props.options.get("tab")).unwrap_or_default();
     use_visible_tab(tab);
     let content = match TABS[tab].0 {
         None => causes(props),
@@ -51,9 +49,7 @@ pub fn LogReport(props: &LogReportProps) -> Html {
             html! { <>{ lines::files(&investigation.files) }<PasteBox opener={props.opener.clone()} adds={props.logs.accepts_more()} /></> }
         }
     };
-    let write = use_callback(props.logs.clone(), |(), logs| {
-        logs.investigation.markdown(locale())
-    });
+    let write = use_callback(props.logs.clone(), |(), logs| logs.investigation.markdown(locale()));
     let actions = html! {
         <>
             if props.logs.accepts_more() { <button type="button" class="btn ghost" onclick={|_| pick_further_files()}>{ t(keys::LOGS_ADD) }</button> }
@@ -88,19 +84,10 @@ pub fn close_button(on_navigate: &Callback<Navigation>) -> Html {
 fn export_menu(logs: &Same<Logs>) -> Html {
     let logs = logs.clone();
     let download = Callback::from(move |redact: bool| {
-        let report = orrery::diagnose(
-            &logs.inputs,
-            orrery::DiagnoseOptions {
-                redact,
-                lang: locale(),
-            },
-        );
+        let report =
+            orrery::diagnose(&logs.inputs, orrery::DiagnoseOptions { redact, lang: locale() });
         let json = serde_json::to_string_pretty(&report);
-        browser::download(
-            "diagnosis.json",
-            "application/json",
-            &json.unwrap_or_default(),
-        );
+        browser::download("diagnosis.json", "application/json", &json.unwrap_or_default());
     });
     html! {
         <Menu label={t(keys::LOGS_EXPORT)} class="ghost">

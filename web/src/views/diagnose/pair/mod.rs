@@ -57,14 +57,7 @@ pub fn PairView(props: &PairProps) -> Html {
         (props.clone(), accepted.clone()),
         async |(props, accepted): &(PairProps, Same<Accepted>), task| {
             let [before, after] = &props.copies;
-            compare(
-                before,
-                after,
-                &props.options,
-                Some(accepted.text.clone()),
-                task,
-            )
-            .await
+            compare(before, after, &props.options, Some(accepted.text.clone()), task).await
         },
     );
     use_kept_focus(".pair .report-answer", ".pair .diagnose-next button");
@@ -78,9 +71,7 @@ pub fn PairView(props: &PairProps) -> Html {
         }
     };
     let ignore = |label, list: Option<String>| {
-        let onclick = props
-            .on_navigate
-            .reform(move |_| set_option(IGNORE, list.as_deref()));
+        let onclick = props.on_navigate.reform(move |_| set_option(IGNORE, list.as_deref()));
         html! { <button type="button" class="btn" {onclick}>{ t(label) }</button> }
     };
     let mut wider = entries(&overview.culprits);
@@ -124,10 +115,7 @@ pub fn PairView(props: &PairProps) -> Html {
         link: erasure_link(&overview.answer, version),
         controls: Some(&controls),
     };
-    let details = summary(
-        t(keys::PAIR_REST),
-        html! { <>{ rest::lines(&overview) }{ copies }</> },
-    );
+    let details = summary(t(keys::PAIR_REST), html! { <>{ rest::lines(&overview) }{ copies }</> });
     html! {
         <div class="report diagnose pair" aria-busy={is_pending.to_string()}>
             { report(actions, answer::answer(&overview.answer, "h1", additions), details) }
@@ -140,9 +128,7 @@ pub async fn hold(document: &Document, task: &Task) -> TaskResult<Option<Answer>
     let Some((before, after)) = document.before().zip(document.copy()) else {
         return Ok(None);
     };
-    Ok(compare(before, &after, &verdict::options(), None, task)
-        .await?
-        .hold())
+    Ok(compare(before, &after, &verdict::options(), None, task).await?.hold())
 }
 
 /// Offers to compare a copy with the one that was open before it, if both are of one cluster.

@@ -35,12 +35,7 @@ pub fn lines(overview: &Same<Overview>) -> Html {
             .first()
             .map(|_| html! { for item in &items { <p>{ ui::sentence(item, false) }</p> } });
         let first = items.into_iter().next().unwrap_or_default();
-        (
-            statement.tone,
-            tell(&statement.title),
-            first,
-            body.unwrap_or_default(),
-        )
+        (statement.tone, tell(&statement.title), first, body.unwrap_or_default())
     });
     let mut all = Vec::from_iter(tables.chain(statements));
     all.sort_by_key(|(tone, ..)| *tone as u8);
@@ -50,10 +45,7 @@ pub fn lines(overview: &Same<Overview>) -> Html {
 pub fn markdown(overview: &Same<Overview>, [before, after]: &[String; 2]) -> String {
     let [then, now] = overview.times.each_ref().map(tell);
     let mut blocks = overview.answer.blocks(Layout::whole(locale()), None);
-    blocks.push(Block::line(
-        format!("{before} ({then}) → {after} ({now})"),
-        None,
-    ));
+    blocks.push(Block::line(format!("{before} ({then}) → {after} ({now})"), None));
     for statement in &overview.statements {
         blocks.push(Block::line(tell(&statement.title), None));
         blocks.extend((!statement.items.is_empty()).then(|| Block::items(texts(&statement.items))));
@@ -83,9 +75,7 @@ fn listings(overview: &Same<Overview>) -> impl Iterator<Item = (Tone, Listing)> 
         // An offset has no separators, so that it can be pasted into a command.
         row: Callback::from(move |index: usize| {
             let (lost, reset) = (&overview.offsets.lost, &overview.offsets.reset);
-            let row = lost
-                .get(index)
-                .unwrap_or_else(|| &reset[index - lost.len()]);
+            let row = lost.get(index).unwrap_or_else(|| &reset[index - lost.len()]);
             let [before, after] = [Some(row.before), row.after]
                 .map(|offset| offset.map_or_else(|| t(keys::PLAN_NONE), |at| at.to_string()));
             let partition = format!("{}-{}", row.topic, row.partition);

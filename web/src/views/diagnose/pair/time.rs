@@ -33,12 +33,7 @@ pub fn form(props: &PairProps, is_needed: bool) -> Html {
         event.prevent_default();
         let text =
             dom::find("#pair-time").map(|input| input.unchecked_into::<HtmlInputElement>().value());
-        set_option(
-            name,
-            text.as_deref()
-                .map(str::trim)
-                .filter(|text| !text.is_empty()),
-        )
+        set_option(name, text.as_deref().map(str::trim).filter(|text| !text.is_empty()))
     });
     let value = props.options.get(name).map(str::to_owned);
     let is_invalid = value.is_some() && !is_valid;

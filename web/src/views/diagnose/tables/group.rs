@@ -34,39 +34,23 @@ pub fn DescribedGroup(GroupProps { opened, selected }: &GroupProps) -> Html {
         let all = opened.tables.groups.iter();
         let described =
             all.filter(|(_, group)| !group.offsets.is_empty() || !group.member_rows.is_empty());
-        let mut groups: Vec<_> = described
-            .map(|(id, group)| (id.clone(), group.lag()))
-            .collect();
+        let mut groups: Vec<_> = described.map(|(id, group)| (id.clone(), group.lag())).collect();
         // The lag of a group that was stopped is no problem by itself.
-        let is_stopped = |id: &String| {
-            opened
-                .tables
-                .groups
-                .get(id)
-                .is_some_and(|group| group.is_stopped())
-        };
+        let is_stopped =
+            |id: &String| opened.tables.groups.get(id).is_some_and(|group| group.is_stopped());
         groups.sort_by_key(|(id, lag)| (is_stopped(id), Reverse(*lag)));
         groups.truncate(GROUPS_MAX);
         groups
     });
-    let shown = groups
-        .iter()
-        .find(|(id, _)| *id == *chosen)
-        .or(groups.first());
+    let shown = groups.iter().find(|(id, _)| *id == *chosen).or(groups.first());
     let id = shown.map(|(id, _)| id.clone());
-    let figure = use_memo(
-        (opened.clone(), id.clone(), frame),
-        |(opened, id, frame)| {
-            draw_described(&opened.tables, id.as_ref()?, (*frame)?).map(Same::new)
-        },
-    );
+    let figure = use_memo((opened.clone(), id.clone(), frame), |(opened, id, frame)| {
+        draw_described(&opened.tables, id.as_ref()?, (*frame)?).map(Same::new)
+    });
     let option = |(id, lag): &(String, Option<u64>)| {
         let name = names::clipped(id, 60);
         let text = match lag {
-            Some(lag) => say(keys::TABLES_GROUP_LAG)
-                .name("group", &name)
-                .count("lag", *lag)
-                .text(),
+            Some(lag) => say(keys::TABLES_GROUP_LAG).name("group", &name).count("lag", *lag).text(),
             None => name,
         };
         (id.clone(), text)

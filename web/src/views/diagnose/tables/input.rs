@@ -21,12 +21,8 @@ pub struct InputProps {
 pub fn InputTab(InputProps { opened, on_open }: &InputProps) -> Html {
     let (text, error) = (use_state_eq(String::new), use_state_eq(|| None::<String>));
     let add = {
-        let (opened, on_open, text, error) = (
-            opened.clone(),
-            on_open.clone(),
-            text.clone(),
-            error.setter(),
-        );
+        let (opened, on_open, text, error) =
+            (opened.clone(), on_open.clone(), text.clone(), error.setter());
         move |_| match opened.with_text(&text) {
             Ok(open) => {
                 dom::focus("main");

@@ -45,9 +45,7 @@ fn csv(outcomes: &[Outcome]) -> String {
             &outcome.min_unconsumed_ms.to_string(),
             &outcome.max_unconsumed_ms.to_string(),
             &outcome.static_members.to_string(),
-            &outcome
-                .repeated_records()
-                .map_or(String::new(), |count| count.to_string()),
+            &outcome.repeated_records().map_or(String::new(), |count| count.to_string()),
         ]);
     }
     table.finish()

@@ -12,78 +12,36 @@ use crate::views::plan::parts::{choice_field, number_field, set_option};
 use crate::widgets::fold::Fold;
 
 /// The option, the core's field, the label and the value.
-type NumberField = (
-    &'static str,
-    &'static str,
-    Key,
-    fn(&deployment::Options) -> Option<u32>,
-);
+type NumberField = (&'static str, &'static str, Key, fn(&deployment::Options) -> Option<u32>);
 
 /// Those up to [`TAKEOVER`] are always shown.
 const NUMBERS: [NumberField; 14] = [
-    ("consumers", "consumers", keys::DEPLOYMENT_CONSUMERS, |of| {
-        Some(of.deployment.consumers)
+    ("consumers", "consumers", keys::DEPLOYMENT_CONSUMERS, |of| Some(of.deployment.consumers)),
+    ("partitions", "partitions", keys::EDITOR_PARTITIONS, |of| Some(of.deployment.partitions)),
+    ("downtime-ms", "downtimeMs", keys::DEPLOYMENT_DOWNTIME, |of| Some(of.deployment.downtime_ms)),
+    ("assign-ms", "assignMs", keys::DEPLOYMENT_ASSIGN, |of| Some(of.deployment.assign_ms)),
+    ("revoke-ms", "revokeMs", keys::DEPLOYMENT_REVOKE, |of| Some(of.deployment.revoke_ms)),
+    ("pause-ms", "pauseMs", keys::DEPLOYMENT_PAUSE, |of| Some(of.deployment.pause_ms)),
+    ("batch", "batch", keys::DEPLOYMENT_BATCH, |of| Some(of.deployment.batch)),
+    ("poll-ms", "pollMs", keys::DEPLOYMENT_POLL, |of| Some(of.deployment.poll_ms)),
+    ("poll-variation-percent", "pollVariationPercent", keys::DEPLOYMENT_VARIATION, |of| {
+        Some(of.poll_variation_percent)
     }),
-    ("partitions", "partitions", keys::EDITOR_PARTITIONS, |of| {
-        Some(of.deployment.partitions)
+    ("session-timeout-ms", "sessionTimeoutMs", keys::DEPLOYMENT_SESSION, |of| {
+        Some(of.deployment.session_timeout_ms)
     }),
-    (
-        "downtime-ms",
-        "downtimeMs",
-        keys::DEPLOYMENT_DOWNTIME,
-        |of| Some(of.deployment.downtime_ms),
-    ),
-    ("assign-ms", "assignMs", keys::DEPLOYMENT_ASSIGN, |of| {
-        Some(of.deployment.assign_ms)
+    ("heartbeat-interval-ms", "heartbeatIntervalMs", keys::DEPLOYMENT_HEARTBEAT, |of| {
+        of.deployment.heartbeat_interval_ms
     }),
-    ("revoke-ms", "revokeMs", keys::DEPLOYMENT_REVOKE, |of| {
-        Some(of.deployment.revoke_ms)
+    ("max-poll-interval-ms", "maxPollIntervalMs", keys::DEPLOYMENT_MAX_POLL, |of| {
+        Some(of.deployment.max_poll_interval_ms)
     }),
-    ("pause-ms", "pauseMs", keys::DEPLOYMENT_PAUSE, |of| {
-        Some(of.deployment.pause_ms)
+    ("produced-per-second", "producedPerSecond", keys::CLUSTER_PRODUCED, |of| {
+        Some(of.deployment.workload.produced)
     }),
-    ("batch", "batch", keys::DEPLOYMENT_BATCH, |of| {
-        Some(of.deployment.batch)
+    ("processed-per-second", "processedPerSecond", keys::CLUSTER_PROCESSED, |of| {
+        Some(of.deployment.workload.processed)
     }),
-    ("poll-ms", "pollMs", keys::DEPLOYMENT_POLL, |of| {
-        Some(of.deployment.poll_ms)
-    }),
-    (
-        "poll-variation-percent",
-        "pollVariationPercent",
-        keys::DEPLOYMENT_VARIATION,
-        |of| Some(of.poll_variation_percent),
-    ),
-    (
-        "session-timeout-ms",
-        "sessionTimeoutMs",
-        keys::DEPLOYMENT_SESSION,
-        |of| Some(of.deployment.session_timeout_ms),
-    ),
-    (
-        "heartbeat-interval-ms",
-        "heartbeatIntervalMs",
-        keys::DEPLOYMENT_HEARTBEAT,
-        |of| of.deployment.heartbeat_interval_ms,
-    ),
-    (
-        "max-poll-interval-ms",
-        "maxPollIntervalMs",
-        keys::DEPLOYMENT_MAX_POLL,
-        |of| Some(of.deployment.max_poll_interval_ms),
-    ),
-    (
-        "produced-per-second",
-        "producedPerSecond",
-        keys::CLUSTER_PRODUCED,
-        |of| Some(of.deployment.workload.produced),
-    ),
-    (
-        "processed-per-second",
-        "processedPerSecond",
-        keys::CLUSTER_PROCESSED,
-        |of| Some(of.deployment.workload.processed),
-    ),
 ];
 const TAKEOVER: usize = 3;
 /// The option `static-members` for both memberships.
@@ -92,12 +50,7 @@ const BOTH: &str = "both";
 pub fn form(options: &Options, on_navigate: &Callback<Navigation>) -> Html {
     let value = |option: &str| options.get(option).unwrap_or_default();
     let choice = |option: &'static str, label, values: &[(&str, Key)]| {
-        choice_field(
-            label,
-            values,
-            value(option),
-            set_option(on_navigate, option),
-        )
+        choice_field(label, values, value(option), set_option(on_navigate, option))
     };
     let number = |field| number(field, options, on_navigate);
     let (prominent, others) = (&NUMBERS[..TAKEOVER], &NUMBERS[TAKEOVER + 1..]);
@@ -128,10 +81,8 @@ fn number(
     options: &Options,
     on_navigate: &Callback<Navigation>,
 ) -> Html {
-    let default = get(&Deployment::default().into()).map_or_else(
-        || t(keys::DEPLOYMENT_DEFAULT),
-        |default| default.to_string(),
-    );
+    let default = get(&Deployment::default().into())
+        .map_or_else(|| t(keys::DEPLOYMENT_DEFAULT), |default| default.to_string());
     let value = options.get(option).unwrap_or_default();
     number_field(&t(*label), default, value, set_option(on_navigate, option))
 }
@@ -148,19 +99,14 @@ pub fn parse(options: &Options) -> Result<deployment::Options, String> {
         ("manual-commits", "1", "manualCommits"),
     ]
     .map(|(option, value, field)| (field, Value::from(options.get(option) == Some(value))));
-    let flavor = options
-        .get("flavor")
-        .map(|name| ("flavor", Value::from(name)));
+    let flavor = options.get("flavor").map(|name| ("flavor", Value::from(name)));
     let fields: Value = numbers.chain(flags).chain(flavor).collect();
     parse_options(&fields.to_string())
         .map_err(|error| error.problems.iter().map(describe).collect())
 }
 
 fn describe(problem: &Problem) -> String {
-    let name = problem
-        .path
-        .as_deref()
-        .and_then(|path| path.strip_prefix("$."));
+    let name = problem.path.as_deref().and_then(|path| path.strip_prefix("$."));
     let field = NUMBERS.iter().find(|(_, field, ..)| Some(*field) == name);
     let label = field.map_or(keys::EDITOR_BROKERS, |(_, _, label, _)| *label);
     say(keys::DEPLOYMENT_INVALID)
@@ -184,12 +130,7 @@ pub fn command(own: &deployment::Options) -> String {
         (deployment.surge, "--surge"),
         (own.manual_commits, "--manual-commits"),
     ];
-    words.extend(
-        flags
-            .into_iter()
-            .filter(|(is_set, _)| *is_set)
-            .map(|(_, flag)| flag.to_owned()),
-    );
+    words.extend(flags.into_iter().filter(|(is_set, _)| *is_set).map(|(_, flag)| flag.to_owned()));
     words.extend(
         (deployment.flavor != defaults.flavor)
             .then(|| format!("--flavor {}", deployment.flavor.as_str())),

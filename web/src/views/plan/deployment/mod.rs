@@ -37,18 +37,13 @@ pub struct DeploymentProps {
 
 #[component]
 pub fn DeploymentView(props: &DeploymentProps) -> Html {
-    let (result, is_pending) = use_background(
-        props.options.clone(),
-        async |options: &Options, task: &Task| {
+    let (result, is_pending) =
+        use_background(props.options.clone(), async |options: &Options, task: &Task| {
             let comparison = compare(options, task).await?;
             Ok((comparison.answer(), Same::new(comparison)))
-        },
-    );
+        });
     let (head, body) = match &result {
-        None => (
-            html! { <h1>{ t(keys::PLAN_WORKING) }</h1> },
-            Html::default(),
-        ),
+        None => (html! { <h1>{ t(keys::PLAN_WORKING) }</h1> }, Html::default()),
         Some(Err(error)) => (
             html! { <h1>{ t(keys::PLAN_INVALID) }</h1> },
             html! { <p class="callout err" role="alert">{ error }</p> },
@@ -57,14 +52,7 @@ pub fn DeploymentView(props: &DeploymentProps) -> Html {
             let (answer, comparison) = &**result;
             let figure = html! { <><p class="hint">{ t(keys::DEPLOYMENT_LEAD) }</p><Runs comparison={comparison.clone()} on_open={&props.on_open} /></> };
             (
-                answer::answer(
-                    answer,
-                    "h1",
-                    Additions {
-                        figure,
-                        ..Additions::default()
-                    },
-                ),
+                answer::answer(answer, "h1", Additions { figure, ..Additions::default() }),
                 details(comparison),
             )
         }
@@ -96,12 +84,7 @@ struct RunsProps {
 
 /// The ownership chart of each outcome.
 #[component]
-fn Runs(
-    RunsProps {
-        comparison,
-        on_open,
-    }: &RunsProps,
-) -> Html {
+fn Runs(RunsProps { comparison, on_open }: &RunsProps) -> Html {
     let room = use_node_ref();
     let height = BASE_HEIGHT + PROTOCOL_HEIGHT * comparison.outcomes.len() as i32;
     let frame = use_frame(room.clone()).map(|frame| Frame { height, ..frame });
@@ -128,13 +111,8 @@ fn open_button(
         .after(Setting::Processed(Some(workload.processed)).into());
     let onclick = filter_map(on_open, move |_: MouseEvent| {
         let document = Document::of_text(&scenario).map_err(notice::error).ok()?;
-        Some(Open {
-            document,
-            route: route.clone(),
-        })
+        Some(Open { document, route: route.clone() })
     });
-    let label = say(keys::DEPLOYMENT_OPEN_PROTOCOL)
-        .arg("protocol", tell(&outcome.title()))
-        .text();
+    let label = say(keys::DEPLOYMENT_OPEN_PROTOCOL).arg("protocol", tell(&outcome.title())).text();
     html! { <button type="button" class="btn small" aria-label={label} {onclick}>{ t(keys::DEPLOYMENT_OPEN) }</button> }
 }

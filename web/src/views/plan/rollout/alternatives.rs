@@ -15,12 +15,8 @@ use crate::views::plan::parts::progress;
 use crate::widgets::same::Same;
 use crate::widgets::ui;
 
-const METRICS: [Key; 4] = [
-    keys::PLAN_MOVES,
-    keys::PLAN_GROUP_MOVES,
-    keys::PLAN_PEAK,
-    keys::PLAN_FINAL_LOAD,
-];
+const METRICS: [Key; 4] =
+    [keys::PLAN_MOVES, keys::PLAN_GROUP_MOVES, keys::PLAN_PEAK, keys::PLAN_FINAL_LOAD];
 
 struct Results {
     restarts: Vec<(Key, Options, Cost)>,
@@ -64,9 +60,7 @@ async fn evaluate(
     let (changes, options) = (request.changes(start)?, request.plan_options()?);
     let rollout = plan::rollout_with_progress(start, &changes, &options, &counter).await?;
     let usual = request.with_steps(&[]).forecast(&counter).await;
-    let mut candidates = usual
-        .map(|(usual, _)| standard_restarts(&usual.plan))
-        .unwrap_or_default();
+    let mut candidates = usual.map(|(usual, _)| standard_restarts(&usual.plan)).unwrap_or_default();
     if let Some(order) = &rollout.order {
         let mut steps = steps(&request.options);
         steps[0].value = order.brokers.join(",");
@@ -80,10 +74,7 @@ async fn evaluate(
         }
     }
     task.check()?;
-    Ok(Results {
-        restarts,
-        order: rollout.order,
-    })
+    Ok(Results { restarts, order: rollout.order })
 }
 
 /// Variations of the default rolling restart, whose plan is `usual`.
@@ -99,10 +90,7 @@ fn standard_restarts(usual: &Plan) -> Vec<(Key, Vec<WrittenStep>)> {
     };
     vec![
         (keys::PLAN_ORDER_DESCENDING, restart("all", "", "")),
-        (
-            keys::PLAN_ORDER_ASCENDING,
-            restart(&reversed.join(","), "", ""),
-        ),
+        (keys::PLAN_ORDER_ASCENDING, restart(&reversed.join(","), "", "")),
         (keys::PLAN_ORDER_PAIRS, restart("all", "", "2")),
         (keys::PLAN_HOW_REPLACE, restart("all", "replace", "")),
         (keys::PLAN_HOW_DRAIN, restart("all", "drain", "")),

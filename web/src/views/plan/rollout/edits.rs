@@ -17,9 +17,7 @@ pub async fn of(document: &Document, options: Options, task: &Task) -> TaskResul
     let start = start_of(document, task).await?;
     let start = start.ok_or_else(|| t(keys::PLAN_KAAS_ONLY))?;
     let written = steps(&options);
-    let kills = written
-        .iter()
-        .any(|step| step.kind == "down" || step.how == "kill");
+    let kills = written.iter().any(|step| step.kind == "down" || step.how == "kill");
     let stops = written
         .iter()
         .any(|step| step.is_restart() && !["kill", "drain"].contains(&step.how.as_str()));
@@ -27,21 +25,10 @@ pub async fn of(document: &Document, options: Options, task: &Task) -> TaskResul
     if (kills && stops) || written.iter().any(|step| step.how == "replace") {
         return Err(t(keys::PRESENT_NO_PLAN).into());
     }
-    let request = Request {
-        target: Target::default(),
-        start,
-        options,
-    };
+    let request = Request { target: Target::default(), start, options };
     let (forecast, _) = request.forecast(&StepCounter::new(task)).await?;
-    let edits = forecast
-        .plan
-        .steps
-        .iter()
-        .map(|step| of_step(step, document, kills));
-    Ok(edits
-        .collect::<Option<Vec<_>>>()
-        .ok_or_else(|| t(keys::PRESENT_NO_PLAN))?
-        .concat())
+    let edits = forecast.plan.steps.iter().map(|step| of_step(step, document, kills));
+    Ok(edits.collect::<Option<Vec<_>>>().ok_or_else(|| t(keys::PRESENT_NO_PLAN))?.concat())
 }
 
 /// The document at the end of the edits, each of which starts when the last has settled.
@@ -64,12 +51,8 @@ pub async fn applied(
 /// `None` for a step that no edit simulates. Kafka's tables name a broker by its number alone.
 fn of_step(step: &PlanStep, document: &Document, kills: bool) -> Option<Vec<Edit>> {
     let edit = |id: &String| {
-        let id = if document.tables().is_some() {
-            format!("broker-{id}")
-        } else {
-            id.clone()
-        }
-        .into();
+        let id =
+            if document.tables().is_some() { format!("broker-{id}") } else { id.clone() }.into();
         Some(match step.code {
             "plan-down" if kills => Edit::Kill(id),
             "plan-down" => Edit::Stop(id),
@@ -80,9 +63,5 @@ fn of_step(step: &PlanStep, document: &Document, kills: bool) -> Option<Vec<Edit
             _ => return None,
         })
     };
-    step.brokers
-        .iter()
-        .map(edit)
-        .collect::<Option<Vec<_>>>()
-        .filter(|edits| !edits.is_empty())
+    step.brokers.iter().map(edit).collect::<Option<Vec<_>>>().filter(|edits| !edits.is_empty())
 }

@@ -33,20 +33,12 @@ pub async fn write(
         Some(_) => t(keys::PLAN_NO_ASSIGNMENT),
         None => t(keys::PLAN_KAAS_ONLY),
     })?;
-    let request = Request {
-        target: super::target(document).unwrap_or_default(),
-        start,
-        options,
-    };
+    let request = Request { target: super::target(document).unwrap_or_default(), start, options };
     let (forecast, answer) = request.forecast(&StepCounter::new(task)).await?;
     Ok(match report {
-        Report::Markdown => markdown(
-            &document.title(),
-            paths(document),
-            &request,
-            &forecast.plan,
-            &answer,
-        ),
+        Report::Markdown => {
+            markdown(&document.title(), paths(document), &request, &forecast.plan, &answer)
+        }
         Report::Csv => moves::all_as_csv(&forecast.plan),
     })
 }
@@ -59,16 +51,11 @@ pub fn markdown(
     answer: &Answer,
 ) -> String {
     let mut blocks = answer.blocks(Layout::whole(locale()), None);
-    blocks.extend([
-        Block::line(lead(request, title).text(), None),
-        table(plan, &answer.costs),
-    ]);
+    blocks.extend([Block::line(lead(request, title).text(), None), table(plan, &answer.costs)]);
     if let Some(paths) = paths {
         blocks.extend([
             Block::line(t(keys::PLAN_COMMAND_SAME), None),
-            Block::Commands {
-                lines: vec![request.command(&paths)],
-            },
+            Block::Commands { lines: vec![request.command(&paths)] },
         ]);
     }
     orrery_model::base::markdown::text(blocks, 2)
@@ -81,25 +68,11 @@ fn table(plan: &Plan, costs: &Costs) -> Block {
         false => format!(">{broker} ({})", t(keys::PLAN_UNLISTED)),
     });
     let row = |label: String, metrics: [String; 5], load: &[Load], reason: String| {
-        let loads = brokers
-            .iter()
-            .map(|(id, _)| id)
-            .map(|broker| steps::load_text(load, broker));
-        Vec::from_iter(
-            [label]
-                .into_iter()
-                .chain(metrics)
-                .chain(loads)
-                .chain([reason]),
-        )
+        let loads = brokers.iter().map(|(id, _)| id).map(|broker| steps::load_text(load, broker));
+        Vec::from_iter([label].into_iter().chain(metrics).chain(loads).chain([reason]))
     };
     let headings = [keys::PLAN_STEP].into_iter().chain(steps::METRICS).map(t);
-    let mut rows = vec![row(
-        t(keys::PLAN_START),
-        Default::default(),
-        &plan.load,
-        String::new(),
-    )];
+    let mut rows = vec![row(t(keys::PLAN_START), Default::default(), &plan.load, String::new())];
     for step in &plan.steps {
         rows.push(row(
             tell(&step.action),

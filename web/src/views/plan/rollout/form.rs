@@ -25,20 +25,13 @@ const ACTIVE_GROUPS: &[(&str, Key)] = &[
     ("all", keys::PLAN_ACTIVE_ALL),
 ];
 
-const KAFKA_SHUTDOWNS: &[(&str, Key)] = &[
-    ("", keys::TABLES_PLAN_SHUTDOWN),
-    ("kill", keys::PLAN_HOW_KILL),
-];
-const KAFKA_ACTIVE_GROUPS: &[(&str, Key)] = &[
-    ("", keys::TABLES_PLAN_ACTIVE),
-    ("all", keys::PLAN_ACTIVE_ALL),
-];
+const KAFKA_SHUTDOWNS: &[(&str, Key)] =
+    &[("", keys::TABLES_PLAN_SHUTDOWN), ("kill", keys::PLAN_HOW_KILL)];
+const KAFKA_ACTIVE_GROUPS: &[(&str, Key)] =
+    &[("", keys::TABLES_PLAN_ACTIVE), ("all", keys::PLAN_ACTIVE_ALL)];
 
 pub fn form(request: &Request, on_navigate: &Callback<Navigation>) -> Html {
-    let form = Form {
-        request,
-        on_navigate,
-    };
+    let form = Form { request, on_navigate };
     let steps = request::steps(&request.options);
     let (consumers, active) = match request.start {
         Start::Kaas(..) => (keys::PLAN_CONSUMERS, ACTIVE_GROUPS),
@@ -86,11 +79,8 @@ impl Form<'_> {
         kinds.retain(|(kind, _)| !start.is_kafka() || !["scale", "rule"].contains(&kind.as_str()));
         let placeholder = format!("{0}2, {0}1", start.broker_prefix());
         let on_kind = self.edit(move |steps, kind: String| {
-            steps[index] = WrittenStep {
-                value: example_value(&kind, &start),
-                kind,
-                ..WrittenStep::default()
-            };
+            steps[index] =
+                WrittenStep { value: example_value(&kind, &start), kind, ..WrittenStep::default() };
         });
         let on_value = self.edit(move |steps, value| steps[index].value = value);
         let on_remove = self.edit(move |steps, _: MouseEvent| {
@@ -116,11 +106,7 @@ impl Form<'_> {
     }
 
     fn restart_settings(&self, index: usize, step: &WrittenStep) -> Html {
-        let shutdowns = if self.request.start.is_kafka() {
-            KAFKA_SHUTDOWNS
-        } else {
-            SHUTDOWNS
-        };
+        let shutdowns = if self.request.start.is_kafka() { KAFKA_SHUTDOWNS } else { SHUTDOWNS };
         let on_how = self.edit(move |steps, how| steps[index].how = how);
         let on_batch = self.edit(move |steps, batch| steps[index].batch = batch);
         html! {

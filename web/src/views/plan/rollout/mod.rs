@@ -41,19 +41,15 @@ use crate::widgets::ui;
 #[component]
 pub fn RolloutView(props: &PlanProps) -> Html {
     let document = &props.document;
-    let (start, is_pending) = use_background(
-        document.clone(),
-        async |document: &Document, task: &Task| {
+    let (start, is_pending) =
+        use_background(document.clone(), async |document: &Document, task: &Task| {
             let start = start_of(document, task).await?;
             let start = start.map(|start| (start, document.clone()));
             Ok((pair::hold(document, task).await?, start))
-        },
-    );
+        });
     let verdict = html! { <Verdict document={document.clone()} is_heading=false /> };
     let held = |reason: Html, next: Key| {
-        let onclick = props
-            .on_navigate
-            .reform(|_| Navigation::Show(View::Diagnose));
+        let onclick = props.on_navigate.reform(|_| Navigation::Show(View::Diagnose));
         let next = html! { <p class="card row">{ t(next) }<button type="button" class="btn primary" {onclick}>{ t(keys::STORY_COPY_STEPS) }</button></p> };
         report(Html::default(), reason, next)
     };
@@ -61,10 +57,9 @@ pub fn RolloutView(props: &PlanProps) -> Html {
         return held(parts::heading(reason), keys::PLAN_SUPERSEDED);
     }
     match start.as_ref().map(|start| start.as_deref()) {
-        Some(Ok((Some(hold), _))) => held(
-            answer::answer(hold, "h1", Additions::default()),
-            keys::PLAN_HELD,
-        ),
+        Some(Ok((Some(hold), _))) => {
+            held(answer::answer(hold, "h1", Additions::default()), keys::PLAN_HELD)
+        }
         Some(Ok((_, Some((start, document))))) => {
             let request = Request {
                 start: Start::clone(start),
@@ -76,17 +71,13 @@ pub fn RolloutView(props: &PlanProps) -> Html {
         }
         Some(Ok(_)) if !is_pending => match document.run(Flavor::Kaas) {
             None => parts::kaas_only(&props.on_action),
-            Some(_) => report(
-                Html::default(),
-                parts::heading(t(keys::PLAN_NO_ASSIGNMENT)),
-                verdict,
-            ),
+            Some(_) => {
+                report(Html::default(), parts::heading(t(keys::PLAN_NO_ASSIGNMENT)), verdict)
+            }
         },
-        Some(Err(error)) if !is_pending => report(
-            Html::default(),
-            parts::heading(error.clone()),
-            Html::default(),
-        ),
+        Some(Err(error)) if !is_pending => {
+            report(Html::default(), parts::heading(error.clone()), Html::default())
+        }
         _ => report(Html::default(), parts::working(), parts::progress(true)),
     }
 }
@@ -102,9 +93,7 @@ fn paths(document: &Document) -> Option<Vec<String>> {
 }
 
 fn target(document: &Document) -> Option<Target> {
-    let tables = document
-        .tables()
-        .map(|opened| opened.answer.answer.target.clone());
+    let tables = document.tables().map(|opened| opened.answer.answer.target.clone());
     tables.or_else(|| Some(document.volume()?.target()))
 }
 
@@ -154,9 +143,7 @@ fn Planner(props: &PlannerProps) -> Html {
             Ok((Same::new(forecast), answer))
         });
     let show_findings = |command: &Command| {
-        let onclick = props
-            .on_navigate
-            .reform(|_| Navigation::Show(View::Diagnose));
+        let onclick = props.on_navigate.reform(|_| Navigation::Show(View::Diagnose));
         (*command == Command::Analyze).then(|| html! { <button type="button" class="btn" {onclick}>{ t(keys::PLAN_SHOW_FINDINGS) }</button> })
     };
     let version = match &request.start {
@@ -185,18 +172,14 @@ fn Planner(props: &PlannerProps) -> Html {
             )
         }
     };
-    let copy = result
-        .and_then(Result::ok)
-        .filter(|_| !is_pending)
-        .map(|planned| {
-            let (title, paths, request) =
-                (props.title.clone(), props.paths.clone(), request.clone());
-            let write = move |()| {
-                let (forecast, answer) = &*planned;
-                export::markdown(&title, paths.clone(), &request, &forecast.plan, answer)
-            };
-            html! { <CopyMarkdown write={Callback::from(write)} /> }
-        });
+    let copy = result.and_then(Result::ok).filter(|_| !is_pending).map(|planned| {
+        let (title, paths, request) = (props.title.clone(), props.paths.clone(), request.clone());
+        let write = move |()| {
+            let (forecast, answer) = &*planned;
+            export::markdown(&title, paths.clone(), &request, &forecast.plan, answer)
+        };
+        html! { <CopyMarkdown write={Callback::from(write)} /> }
+    });
     let details = html! {
         <>
             <div class="stack" aria-busy={is_pending.to_string()}>{ body }</div>
@@ -272,7 +255,5 @@ fn lead(request: &Request, title: &str) -> Say {
         }
         _ => say(keys::PLAN_LEAD),
     };
-    sentence
-        .name("title", title)
-        .arg("version", start.assignment.assignment_version)
+    sentence.name("title", title).arg("version", start.assignment.assignment_version)
 }

@@ -14,22 +14,10 @@ use crate::widgets::same::Same;
 use crate::widgets::ui;
 
 const COLUMNS: &[Column] = &[
-    Column {
-        name: keys::PLAN_STEP,
-        class: "plan-medium",
-    },
-    Column {
-        name: keys::CLUSTER_COLUMN_GROUP,
-        class: "plan-wide",
-    },
-    Column {
-        name: keys::CLUSTER_COLUMN_COORDINATOR,
-        class: "plan-medium",
-    },
-    Column {
-        name: keys::PLAN_REASON,
-        class: "",
-    },
+    Column { name: keys::PLAN_STEP, class: "plan-medium" },
+    Column { name: keys::CLUSTER_COLUMN_GROUP, class: "plan-wide" },
+    Column { name: keys::CLUSTER_COLUMN_COORDINATOR, class: "plan-medium" },
+    Column { name: keys::PLAN_REASON, class: "" },
 ];
 
 /// A move and the index of its step.
@@ -47,10 +35,7 @@ pub fn Moves(props: &MovesProps) -> Html {
     let step = use_state(String::new);
     let search = use_state(String::new);
     let sort = use_state(Sort::default);
-    let only = step
-        .parse::<usize>()
-        .ok()
-        .filter(|index| *index < plan.steps.len());
+    let only = step.parse::<usize>().ok().filter(|index| *index < plan.steps.len());
     let rows = use_memo(
         (props.forecast.clone(), only, search.to_lowercase(), *sort),
         |(forecast, only, search, sort)| rows(&forecast.plan, *only, search, *sort),
@@ -58,23 +43,16 @@ pub fn Moves(props: &MovesProps) -> Html {
     let cells = use_callback(
         (Same(rows.clone()), props.forecast.clone()),
         |index: usize, (rows, forecast)| {
-            rows.get(index)
-                .map(|row| cells(&forecast.plan, row))
-                .unwrap_or_default()
+            rows.get(index).map(|row| cells(&forecast.plan, row)).unwrap_or_default()
         },
     );
     let listed = rows.clone();
     let onselect = props.on_navigate.reform(move |index: usize| {
         Navigation::Inspect(Selection::Group(listed[index].1.group_id.clone()))
     });
-    let steps = plan
-        .steps
-        .iter()
-        .enumerate()
-        .map(|(index, step)| (index.to_string(), tell(&step.action)));
-    let steps = [(String::new(), t(keys::PLAN_ALL_STEPS))]
-        .into_iter()
-        .chain(steps);
+    let steps =
+        plan.steps.iter().enumerate().map(|(index, step)| (index.to_string(), tell(&step.action)));
+    let steps = [(String::new(), t(keys::PLAN_ALL_STEPS))].into_iter().chain(steps);
     let chosen = only.map(|index| index.to_string()).unwrap_or_default();
     let (count, forecast) = (rows.len(), props.forecast.clone());
     let (set_search, set_sort) = (search.setter(), sort.setter());
@@ -94,22 +72,13 @@ pub fn Moves(props: &MovesProps) -> Html {
 
 fn rows(plan: &Plan, only: Option<usize>, search: &str, (column, descending): Sort) -> Vec<Row> {
     let matches = |moved: &&Move| {
-        let mut names = [&moved.group_id]
-            .into_iter()
-            .chain(&moved.from)
-            .chain(&moved.to);
+        let mut names = [&moved.group_id].into_iter().chain(&moved.from).chain(&moved.to);
         search.is_empty() || names.any(|name| name.to_lowercase().contains(search))
     };
-    let steps = plan
-        .steps
-        .iter()
-        .enumerate()
-        .filter(|(index, _)| only.is_none_or(|only| only == *index));
+    let steps =
+        plan.steps.iter().enumerate().filter(|(index, _)| only.is_none_or(|only| only == *index));
     let rows = steps.flat_map(|(index, step)| {
-        step.moved
-            .iter()
-            .filter(matches)
-            .map(move |moved| (index, moved.clone()))
+        step.moved.iter().filter(matches).map(move |moved| (index, moved.clone()))
     });
     let mut rows: Vec<Row> = rows.collect();
     match column {

@@ -53,11 +53,7 @@ pub fn steps(options: &Options) -> Vec<WrittenStep> {
         })
     });
     let steps: Vec<_> = steps.collect();
-    if steps.is_empty() {
-        vec![WrittenStep::restart("all")]
-    } else {
-        steps
-    }
+    if steps.is_empty() { vec![WrittenStep::restart("all")] } else { steps }
 }
 
 pub fn with_steps(options: &Options, new: &[WrittenStep]) -> Options {
@@ -68,10 +64,7 @@ pub fn with_steps(options: &Options, new: &[WrittenStep]) -> Options {
         }
     }
     for (number, step) in (1..).zip(new) {
-        result = result.with(
-            &format!("step{number}"),
-            format!("{}:{}", step.kind, step.value),
-        );
+        result = result.with(&format!("step{number}"), format!("{}:{}", step.kind, step.value));
         for (name, value) in step.settings() {
             result = result.with(&format!("{name}{number}"), value);
         }
@@ -107,18 +100,12 @@ impl Start {
 
     pub fn brokers(&self) -> Vec<String> {
         match self {
-            Self::Kaas(start) => start
-                .assignment
-                .brokers
-                .iter()
-                .map(|broker| broker.id.clone())
-                .collect(),
-            Self::Kafka(opened) => opened
-                .report
-                .brokers
-                .iter()
-                .map(|broker| broker.id.clone())
-                .collect(),
+            Self::Kaas(start) => {
+                start.assignment.brokers.iter().map(|broker| broker.id.clone()).collect()
+            }
+            Self::Kafka(opened) => {
+                opened.report.brokers.iter().map(|broker| broker.id.clone()).collect()
+            }
         }
     }
 }
@@ -133,28 +120,19 @@ pub struct Request {
 
 impl Request {
     pub fn with_steps(&self, steps: &[WrittenStep]) -> Self {
-        Self {
-            options: with_steps(&self.options, steps),
-            ..self.clone()
-        }
+        Self { options: with_steps(&self.options, steps), ..self.clone() }
     }
 
     pub async fn forecast(&self, progress: &StepCounter<'_>) -> TaskResult<(Forecast, Answer)> {
         let (forecast, answer) = match &self.start {
             Start::Kaas(start) => {
                 let (changes, options) = (&self.changes(start)?, &self.plan_options()?);
-                let inputs = PlanInputs {
-                    start,
-                    changes,
-                    options,
-                };
+                let inputs = PlanInputs { start, changes, options };
                 inputs.answered(progress).await
             }
             Start::Kafka(opened) => {
-                let changes: Value = steps(&self.options)
-                    .iter()
-                    .flat_map(WrittenStep::changes)
-                    .collect();
+                let changes: Value =
+                    steps(&self.options).iter().flat_map(WrittenStep::changes).collect();
                 let planner = KafkaPlanner::of_copy(
                     &opened.tables,
                     &opened.extras,
@@ -170,9 +148,7 @@ impl Request {
 
     pub fn changes(&self, start: &PlanStart) -> Result<Vec<Change>, String> {
         let steps = steps(&self.options).into_iter();
-        let steps: Vec<Json> = steps
-            .map(|step| Value::from(step.changes()).into())
-            .collect();
+        let steps: Vec<Json> = steps.map(|step| Value::from(step.changes()).into()).collect();
         plan::check_steps(&steps, &start.assignment).map_err(|invalid| {
             say(keys::PLAN_STEP_ERROR)
                 .count("number", invalid.step)
@@ -183,10 +159,7 @@ impl Request {
 
     pub fn plan_options(&self) -> Result<PlanOptions, String> {
         let consumers = settings(&self.options, &CONSUMER_SETTINGS).into();
-        let active = self
-            .options
-            .get("active")
-            .map(|word| json!(word).to_string());
+        let active = self.options.get("active").map(|word| json!(word).to_string());
         let active = plan::parse_active_groups(active.as_deref()).map_err(describe)?;
         Ok(PlanOptions {
             active,
@@ -198,16 +171,11 @@ impl Request {
     /// The command that makes this plan for the files at `paths`.
     pub fn command(&self, paths: &[String]) -> String {
         let steps = steps(&self.options);
-        let flags = ["active"]
-            .into_iter()
-            .chain(CONSUMER_SETTINGS.map(|(flag, _)| flag));
+        let flags = ["active"].into_iter().chain(CONSUMER_SETTINGS.map(|(flag, _)| flag));
         let settings = flags.filter_map(|flag| Some((flag, self.options.get(flag)?.to_owned())));
         let version = self.target.given_version;
         let version = version.map(|version| ("kaas-version", version.as_str().to_owned()));
-        let arguments = step_flags(&steps)
-            .into_iter()
-            .chain(settings)
-            .chain(version);
+        let arguments = step_flags(&steps).into_iter().chain(settings).chain(version);
         let paths = paths.iter().map(|path| path_word(path));
         arguments.fold(
             format!("kaas-orrery plan {}", Vec::from_iter(paths).join(" ")),

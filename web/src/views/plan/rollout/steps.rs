@@ -73,12 +73,7 @@ pub fn StepTable(props: &StepTableProps) -> Html {
 }
 
 pub fn explanation(step: &PlanStep) -> String {
-    let causes: Vec<_> = step
-        .delay()
-        .iter()
-        .chain(&step.explanation())
-        .map(tell)
-        .collect();
+    let causes: Vec<_> = step.delay().iter().chain(&step.explanation()).map(tell).collect();
     causes.join(" ")
 }
 
@@ -102,16 +97,11 @@ pub fn metrics(moves: u64, unserved: u32, impact: &Impact, costs: &Costs) -> [St
 }
 
 fn groups_on(load: &[Load], broker: &str) -> u32 {
-    load.iter()
-        .find(|load| *load.broker == *broker && load.is_alive)
-        .map_or(0, Load::groups)
+    load.iter().find(|load| *load.broker == *broker && load.is_alive).map_or(0, Load::groups)
 }
 
 fn loads(plan: &Plan) -> impl Iterator<Item = &Load> {
-    plan.steps
-        .iter()
-        .flat_map(|step| &step.load)
-        .chain(&plan.load)
+    plan.steps.iter().flat_map(|step| &step.load).chain(&plan.load)
 }
 
 /// Every coordinator in the plan, and whether it is ever in the broker list.

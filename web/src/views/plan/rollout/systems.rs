@@ -33,12 +33,9 @@ pub fn BothSystems(BothSystemsProps { document, options }: &BothSystemsProps) ->
         },
     );
     let room = use_node_ref();
-    let frame = use_frame(room.clone()).map(|frame| Frame {
-        height: HEIGHT,
-        ..frame
-    });
-    let content = use_memo((planned, frame), |(planned, frame)| {
-        match planned.as_ref().zip(*frame) {
+    let frame = use_frame(room.clone()).map(|frame| Frame { height: HEIGHT, ..frame });
+    let content =
+        use_memo((planned, frame), |(planned, frame)| match planned.as_ref().zip(*frame) {
             Some((Ok(documents), frame)) => {
                 let [before, planned] = &**documents;
                 let tracks = planned.runs().iter().map(|run| {
@@ -50,8 +47,7 @@ pub fn BothSystems(BothSystemsProps { document, options }: &BothSystemsProps) ->
             }
             Some((Err(error), _)) => html! { <p class="callout warn">{ error }</p> },
             None => Html::default(),
-        }
-    });
+        });
     html! {
         <section class="card stack" aria-label={t(keys::PLAN_BOTH)} aria-busy={is_pending.to_string()}>
             <h2>{ t(keys::PLAN_BOTH) }</h2>

@@ -33,12 +33,9 @@ pub struct DetailsProps {
 pub fn Details(props: &DetailsProps) -> Html {
     let tab = &props.tab;
     let mut exchange = props.exchange.clone();
-    exchange
-        .reply
-        .take_if(|reply| reply.frames > tab.run().position());
-    let body = use_memo((tab.playback(), exchange), |(playback, exchange)| {
-        body(&playback.0, exchange)
-    });
+    exchange.reply.take_if(|reply| reply.frames > tab.run().position());
+    let body =
+        use_memo((tab.playback(), exchange), |(playback, exchange)| body(&playback.0, exchange));
     let actions = html! {
         <button type="button" class="btn small" onclick={tab.on_click(DocumentAction::SeekFrame(tab.flavor, props.exchange.frames))}>{ t(keys::REQUESTS_GO_TO) }</button>
     };
@@ -46,28 +43,17 @@ pub fn Details(props: &DetailsProps) -> Html {
 }
 
 fn body(playback: &Playback, exchange: &Exchange) -> Html {
-    let step = exchange
-        .step
-        .and_then(|step| playback.scenario().steps.get(step as usize));
+    let step = exchange.step.and_then(|step| playback.scenario().steps.get(step as usize));
     let envelope = exchange.response(playback);
-    let event = exchange
-        .reply
-        .as_ref()
-        .and_then(|reply| playback.events().get(reply.event?));
+    let event = exchange.reply.as_ref().and_then(|reply| playback.events().get(reply.event?));
     let decision = match event.map(|event| (event.rule, &event.what)) {
         Some((RuleId::Coordinator(rule), EventKind::Answered { inputs, .. })) => {
             Some((rule, inputs))
         }
-        _ => envelope
-            .as_ref()
-            .map(|envelope| (envelope.rule, &envelope.inputs)),
+        _ => envelope.as_ref().map(|envelope| (envelope.rule, &envelope.inputs)),
     };
-    let state = playback.state_at(
-        exchange
-            .reply
-            .as_ref()
-            .map_or(exchange.frames, |reply| reply.frames),
-    );
+    let state =
+        playback.state_at(exchange.reply.as_ref().map_or(exchange.frames, |reply| reply.frames));
     html! {
         <>
             <p>if let Some(reply) = &exchange.reply { { result(&reply.summary, state.system()) } } else { { pending_text(exchange) } }</p>
@@ -152,22 +138,15 @@ fn broker_state(system: &System, broker: &str, group: &str) -> Html {
                 .name("coordinator", &owner.broker?),
         )
     });
-    let state = system
-        .cluster()
-        .resident_group_on(group, broker)
-        .map(|group| {
-            let key = match group.group_type() {
-                GroupType::Consumer => keys::PROTOCOL_GROUP_STATE,
-                GroupType::Classic => keys::REQUESTS_GROUP_STATE,
-            };
-            say(key)
-                .arg("state", group.state())
-                .arg("generation", group.generation())
-                .count("count", group.member_count())
-        });
-    routing
-        .iter()
-        .chain(&state)
-        .map(|line| html! { <p class="hint">{ line.text() }</p> })
-        .collect()
+    let state = system.cluster().resident_group_on(group, broker).map(|group| {
+        let key = match group.group_type() {
+            GroupType::Consumer => keys::PROTOCOL_GROUP_STATE,
+            GroupType::Classic => keys::REQUESTS_GROUP_STATE,
+        };
+        say(key)
+            .arg("state", group.state())
+            .arg("generation", group.generation())
+            .count("count", group.member_count())
+    });
+    routing.iter().chain(&state).map(|line| html! { <p class="hint">{ line.text() }</p> }).collect()
 }

@@ -52,11 +52,8 @@ fn row(props: &DiagramProps, lifelines: &[Vec<String>; 2], index: usize) -> Html
     let (at, row) = sequence.rows[index];
     let time = html! { <span class="drawer-time">{ ui::clock(at) }</span> };
     let Some(exchange) = sequence.exchange(row) else {
-        let class = if matches!(row, SequenceRow::Note(_)) {
-            "sequence-note"
-        } else {
-            "sequence-routine"
-        };
+        let class =
+            if matches!(row, SequenceRow::Note(_)) { "sequence-note" } else { "sequence-routine" };
         return html! { <div class="drawer-row">{ time }<span class={classes!("grow", class)}>{ sequence.caption(row) }</span></div> };
     };
     let is_open = props.opened == row.exchange();
@@ -80,11 +77,8 @@ fn row(props: &DiagramProps, lifelines: &[Vec<String>; 2], index: usize) -> Html
 }
 
 fn arrow_classes(row: SequenceRow, exchange: &Exchange) -> Classes {
-    let failure = exchange
-        .reply
-        .as_ref()
-        .filter(|reply| reply.summary.is_failure())
-        .map(|_| "error-text");
+    let failure =
+        exchange.reply.as_ref().filter(|reply| reply.summary.is_failure()).map(|_| "error-text");
     match row {
         SequenceRow::Response(_) => classes!("sequence-response", failure),
         SequenceRow::RoundTrip(_) => classes!(failure),

@@ -65,10 +65,9 @@ struct EditorProps {
 
 #[component]
 fn Editor(props: &EditorProps) -> Html {
-    let form = use_memo(
-        (props.composer.clone(), props.draft.clone()),
-        |(composer, draft)| composer.form(draft).map(Same::new),
-    );
+    let form = use_memo((props.composer.clone(), props.draft.clone()), |(composer, draft)| {
+        composer.form(draft).map(Same::new)
+    });
     let Some(form) = &*form else {
         return Html::default();
     };
@@ -78,9 +77,7 @@ fn Editor(props: &EditorProps) -> Html {
             event.prevent_default();
             let mut draft = props.draft.clone();
             props.composer.rename_after_sending(&mut draft);
-            props
-                .on_action
-                .emit(Edit::Steps(vec![form.step.clone()]).into());
+            props.on_action.emit(Edit::Steps(vec![form.step.clone()]).into());
             props.on_draft.emit(draft);
         }
     };
@@ -131,14 +128,9 @@ impl EditorProps {
     fn destination(&self, form: &Form) -> Html {
         let apis = requests(self.composer.flavor()).map(|api| plain(&api.name));
         let versions = (form.api.versions.0..=form.api.versions.1).map(plain);
-        let versions = [(String::new(), t(keys::REQUESTS_DEFAULT_VERSION))]
-            .into_iter()
-            .chain(versions);
-        let version = self
-            .draft
-            .version
-            .map(|_| form.version.to_string())
-            .unwrap_or_default();
+        let versions =
+            [(String::new(), t(keys::REQUESTS_DEFAULT_VERSION))].into_iter().chain(versions);
+        let version = self.draft.version.map(|_| form.version.to_string()).unwrap_or_default();
         let cluster = self.composer.simulation().cluster();
         let coordinator = cluster.coordinator_of(&form.group);
         let brokers = cluster.all_brokers().into_iter().map(|id| {
@@ -184,24 +176,15 @@ impl EditorProps {
             if name == "groupId" {
                 draft.group = Some(text);
             } else {
-                draft
-                    .fields
-                    .insert((api.name.clone(), name.to_owned()), text);
+                draft.fields.insert((api.name.clone(), name.to_owned()), text);
             }
         });
         if field.kind == Type::Bool && !field.is_json {
-            return select(
-                name.to_owned(),
-                [true, false].map(plain),
-                &field.text,
-                on_text,
-            );
+            return select(name.to_owned(), [true, false].map(plain), &field.text, on_text);
         }
         let oninput = on_text.reform(|event: InputEvent| dom::value(&event));
-        let (invalid, description) = form
-            .error_in(name)
-            .map(|error| ("true", tell(&error.message)))
-            .unzip();
+        let (invalid, description) =
+            form.error_in(name).map(|error| ("true", tell(&error.message))).unzip();
         let (value, placeholder) = (field.text.clone(), field.is_nullable.then_some("null"));
         html! {
             <label><span title={field.kind.word()}>{ name }</span>
@@ -215,11 +198,7 @@ impl EditorProps {
     }
 
     fn json(&self, form: &Form) -> Html {
-        let value = self
-            .draft
-            .json
-            .clone()
-            .unwrap_or_else(|| form.step.to_pretty());
+        let value = self.draft.json.clone().unwrap_or_else(|| form.step.to_pretty());
         html! {
             <>
                 <textarea class="mono" rows="8" spellcheck="false" aria-label={t(keys::REQUESTS_JSON)} aria-invalid={form.request.is_err().to_string()} {value}
@@ -252,9 +231,7 @@ fn member_label(member: &Member) -> String {
     if member.is_present {
         label
     } else {
-        say(keys::REQUESTS_ABSENT_MEMBER)
-            .arg("member", label)
-            .text()
+        say(keys::REQUESTS_ABSENT_MEMBER).arg("member", label).text()
     }
 }
 
@@ -275,9 +252,7 @@ fn Predicted(props: &PredictedProps) -> Html {
         });
         move || drop(timer)
     });
-    let label = say(keys::REQUESTS_PREDICTION)
-        .arg("system", props.composer.flavor().name())
-        .text();
+    let label = say(keys::REQUESTS_PREDICTION).arg("system", props.composer.flavor().name()).text();
     html! {
         <div class="request-prediction" role="status" tabindex="0" aria-label={label.clone()} aria-busy={(shown.0.as_ref() != Some(&props.form)).to_string()}>
             <p class="hint">{ label }</p>
@@ -287,11 +262,7 @@ fn Predicted(props: &PredictedProps) -> Html {
 }
 
 fn outcome(composer: &Composer, form: &Form) -> Html {
-    match form
-        .request
-        .as_ref()
-        .map(|request| (request, composer.predict(request)))
-    {
+    match form.request.as_ref().map(|request| (request, composer.predict(request))) {
         Ok((request, Ok(prediction))) => {
             details::prediction(request, &prediction, composer.simulation().now())
         }
@@ -304,10 +275,7 @@ fn outcome(composer: &Composer, form: &Form) -> Html {
 
 fn field_error(error: &FieldError) -> Html {
     let position = error.position.map(|(line, column)| {
-        say(keys::REQUESTS_POSITION)
-            .count("line", line)
-            .count("column", column)
-            .text()
+        say(keys::REQUESTS_POSITION).count("line", line).count("column", column).text()
     });
     html! {
         <p class="error-text"><code>{ names::shown(&error.path) }</code>{ " " }{ names::visible(&tell(&error.message)).into_owned() }{ " " }{ position }</p>

@@ -59,19 +59,12 @@ pub struct RequestsProps {
 pub fn Requests(props: &RequestsProps) -> Html {
     let tab = &props.tab;
     let input = props.input.for_group(tab.group());
-    let traffic = Same(use_memo(tab.playback(), |playback| {
-        Traffic::of(&playback.0)
-    }));
+    let traffic = Same(use_memo(tab.playback(), |playback| Traffic::of(&playback.0)));
     let position = tab.run().position();
-    let sequence = Same(use_memo(
-        (
-            traffic.clone(),
-            tab.group().cloned(),
-            position,
-            paused_at(tab),
-        ),
-        |_| Sequence::new(tab, traffic.0.clone()),
-    ));
+    let sequence =
+        Same(use_memo((traffic.clone(), tab.group().cloned(), position, paused_at(tab)), |_| {
+            Sequence::new(tab, traffic.0.clone())
+        }));
     let opened = use_state_eq(|| None::<(Same<Traffic>, usize)>);
     let index = opened
         .as_ref()
@@ -87,17 +80,11 @@ pub fn Requests(props: &RequestsProps) -> Html {
         let (input, opened) = (input.clone(), setter(&opened));
         props.on_input.reform(move |is_open| {
             opened.emit(None);
-            RequestInput {
-                is_open,
-                ..input.clone()
-            }
+            RequestInput { is_open, ..input.clone() }
         })
     };
     let (is_open, draft) = (input.is_open && index.is_none(), input.draft.clone());
-    let on_draft = props.on_input.reform(move |draft| RequestInput {
-        draft,
-        ..input.clone()
-    });
+    let on_draft = props.on_input.reform(move |draft| RequestInput { draft, ..input.clone() });
     let copy = {
         let sequence = sequence.clone();
         move |_| browser::copy(sequence.mermaid())
@@ -133,11 +120,8 @@ fn paused_at(tab: &TabProps) -> Option<u64> {
 fn wait(tab: &TabProps) -> Callback<MouseEvent> {
     let tab = tab.clone();
     Callback::from(move |_| {
-        let composer = Composer::new(
-            tab.run().playback(),
-            tab.run().position(),
-            tab.document.now(),
-        );
+        let composer =
+            Composer::new(tab.run().playback(), tab.run().position(), tab.document.now());
         match composer.map(|composer| composer.next_response_at()) {
             Ok(Some(at)) => tab.on_action.emit(advance_to(&tab.document, at)),
             Ok(None) => notice::info(t(keys::REQUESTS_NO_RESPONSE_DUE)),

@@ -36,12 +36,10 @@ impl Sequence {
             run.position(),
             tab.document.now(),
         );
-        let exchanges = rows
-            .iter()
-            .filter_map(|(_, row)| Some(&traffic.exchanges[row.exchange()?]));
-        let (clients, brokers): (BTreeSet<_>, BTreeSet<_>) = exchanges
-            .map(|exchange| (exchange.client.clone(), exchange.broker.clone()))
-            .unzip();
+        let exchanges =
+            rows.iter().filter_map(|(_, row)| Some(&traffic.exchanges[row.exchange()?]));
+        let (clients, brokers): (BTreeSet<_>, BTreeSet<_>) =
+            exchanges.map(|exchange| (exchange.client.clone(), exchange.broker.clone())).unzip();
         Self {
             clients: clients.into_iter().collect(),
             brokers: brokers.into_iter().collect(),
@@ -59,11 +57,8 @@ impl Sequence {
 
     /// Whether a hand-written request still waits for its response.
     pub fn has_pending_step(&self) -> bool {
-        let pending = self
-            .rows
-            .iter()
-            .rev()
-            .take_while(|(_, row)| matches!(row, SequenceRow::Pending(_)));
+        let pending =
+            self.rows.iter().rev().take_while(|(_, row)| matches!(row, SequenceRow::Pending(_)));
         pending
             .filter_map(|(_, row)| self.exchange(*row))
             .any(|exchange| exchange.step.is_some() && !exchange.is_lost)
@@ -71,43 +66,33 @@ impl Sequence {
 
     /// The headings of the client columns and of the broker columns.
     pub fn headings(&self) -> [Vec<String>; 2] {
-        [
-            (&self.clients, keys::REQUESTS_CLIENTS),
-            (&self.brokers, keys::REQUESTS_BROKERS),
-        ]
-        .map(|(ids, shared)| {
-            if ids.len() > COLUMNS_MAX {
-                vec![say(shared).count("count", ids.len()).text()]
-            } else {
-                ids.iter().map(|id| self.name(id)).collect()
-            }
-        })
+        [(&self.clients, keys::REQUESTS_CLIENTS), (&self.brokers, keys::REQUESTS_BROKERS)].map(
+            |(ids, shared)| {
+                if ids.len() > COLUMNS_MAX {
+                    vec![say(shared).count("count", ids.len()).text()]
+                } else {
+                    ids.iter().map(|id| self.name(id)).collect()
+                }
+            },
+        )
     }
 
     /// The indexes of the client's and the broker's column within their [`Self::headings`].
     pub fn columns(&self, exchange: &Exchange) -> [usize; 2] {
-        self.sides(exchange).map(|(ids, id)| {
-            if ids.len() > COLUMNS_MAX {
-                0
-            } else {
-                index_of(ids, id)
-            }
-        })
+        self.sides(exchange).map(
+            |(ids, id)| {
+                if ids.len() > COLUMNS_MAX { 0 } else { index_of(ids, id) }
+            },
+        )
     }
 
     /// The label of a row, after the names that have no column of their own.
     pub fn caption(&self, row: SequenceRow) -> String {
-        let sides = self
-            .exchange(row)
-            .into_iter()
-            .flat_map(|exchange| self.sides(exchange));
+        let sides = self.exchange(row).into_iter().flat_map(|exchange| self.sides(exchange));
         let shared = sides
             .filter(|(ids, _)| ids.len() > COLUMNS_MAX)
             .map(|(_, id)| names::clipped(&self.name(id), 24));
-        shared
-            .chain([self.label(row)])
-            .collect::<Vec<_>>()
-            .join(" · ")
+        shared.chain([self.label(row)]).collect::<Vec<_>>().join(" · ")
     }
 
     /// A row with its participants, for screen readers and narrow screens.
@@ -131,10 +116,7 @@ impl Sequence {
     }
 
     fn sides<'s>(&'s self, exchange: &'s Exchange) -> [(&'s [Arc<str>], &'s Arc<str>); 2] {
-        [
-            (&self.clients, &exchange.client),
-            (&self.brokers, &exchange.broker),
-        ]
+        [(&self.clients, &exchange.client), (&self.brokers, &exchange.broker)]
     }
 
     fn label(&self, row: SequenceRow) -> String {
@@ -146,22 +128,12 @@ impl Sequence {
                     .reply
                     .as_ref()
                     .map(|reply| summary_text(&reply.summary, self.flavor));
-                format!(
-                    "{}: {}",
-                    title(&exchanges[index]),
-                    result.unwrap_or_default()
-                )
+                format!("{}: {}", title(&exchanges[index]), result.unwrap_or_default())
             }
-            SequenceRow::Pending(index) => format!(
-                "{}: {}",
-                title(&exchanges[index]),
-                pending_text(&exchanges[index])
-            ),
-            SequenceRow::Routine {
-                heartbeats,
-                commits,
-                retries,
-            } => {
+            SequenceRow::Pending(index) => {
+                format!("{}: {}", title(&exchanges[index]), pending_text(&exchanges[index]))
+            }
+            SequenceRow::Routine { heartbeats, commits, retries } => {
                 let counts = [
                     (heartbeats, keys::REQUESTS_HEARTBEATS),
                     (commits, keys::REQUESTS_COMMITS),
@@ -177,9 +149,7 @@ impl Sequence {
             SequenceRow::Note(index) => {
                 let event = &self.playback.events()[index];
                 let group = event.group.as_ref().filter(|_| !self.is_one_group);
-                group
-                    .map(|id| format!("{} · ", names::shown(id)))
-                    .unwrap_or_default()
+                group.map(|id| format!("{} · ", names::shown(id))).unwrap_or_default()
                     + &with_subject(event, self.flavor)
             }
         }
@@ -190,10 +160,7 @@ impl Sequence {
         let mut lines = vec!["sequenceDiagram".to_owned()];
         for (prefix, ids) in [('c', &self.clients), ('b', &self.brokers)] {
             lines.extend(ids.iter().enumerate().map(|(index, id)| {
-                format!(
-                    "  participant {prefix}{index} as {}",
-                    escape(&self.name(id))
-                )
+                format!("  participant {prefix}{index} as {}", escape(&self.name(id)))
             }));
         }
         for &(at, row) in &self.rows {
@@ -233,11 +200,7 @@ pub fn title(exchange: &Exchange) -> String {
 }
 
 pub fn pending_text(exchange: &Exchange) -> String {
-    t(if exchange.is_lost {
-        keys::REQUESTS_LOST
-    } else {
-        keys::REQUESTS_PENDING
-    })
+    t(if exchange.is_lost { keys::REQUESTS_LOST } else { keys::REQUESTS_PENDING })
 }
 
 pub fn summary_text(summary: &ResponseSummary, flavor: Flavor) -> String {
@@ -257,18 +220,18 @@ pub fn summary_text(summary: &ResponseSummary, flavor: Flavor) -> String {
         ResponseSummary::MemberEpoch(epoch, None) => {
             say(keys::PROTOCOL_MEMBER_EPOCH).arg("epoch", epoch)
         }
-        ResponseSummary::MemberEpoch(epoch, Some(count)) => say(keys::PROTOCOL_ASSIGNED)
-            .arg("epoch", epoch)
-            .count("count", *count),
-        ResponseSummary::Revoke(epoch, count) => say(keys::PROTOCOL_REVOKE)
-            .arg("epoch", epoch)
-            .count("count", *count),
+        ResponseSummary::MemberEpoch(epoch, Some(count)) => {
+            say(keys::PROTOCOL_ASSIGNED).arg("epoch", epoch).count("count", *count)
+        }
+        ResponseSummary::Revoke(epoch, count) => {
+            say(keys::PROTOCOL_REVOKE).arg("epoch", epoch).count("count", *count)
+        }
         ResponseSummary::Partitions(count) => say(keys::REQUESTS_PARTITIONS).count("count", *count),
         ResponseSummary::Offsets(count) => say(keys::REQUESTS_OFFSETS).count("count", *count),
         ResponseSummary::Groups(count) => say(keys::REQUESTS_GROUPS).count("count", *count),
-        ResponseSummary::Producer(id, epoch) => say(keys::REQUESTS_PRODUCER)
-            .arg("id", id)
-            .arg("epoch", epoch),
+        ResponseSummary::Producer(id, epoch) => {
+            say(keys::REQUESTS_PRODUCER).arg("id", id).arg("epoch", epoch)
+        }
     };
     message.text()
 }
@@ -283,9 +246,7 @@ fn escape(text: &str) -> String {
             out.push_str(&format!("#{};", u32::from(c)));
         }
     }
-    let words = out
-        .split(' ')
-        .map(|word| if word == "end" { "#101;nd" } else { word });
+    let words = out.split(' ').map(|word| if word == "end" { "#101;nd" } else { word });
     words.collect::<Vec<_>>().join(" ")
 }
 
@@ -295,9 +256,6 @@ mod tests {
 
     #[test]
     fn names_are_not_syntax() {
-        assert_eq!(
-            escape("订单-1 end <b>;\n"),
-            "订单-1 #101;nd #60;b#62;#59;#10;"
-        );
+        assert_eq!(escape("订单-1 end <b>;\n"), "订单-1 #101;nd #60;b#62;#59;#10;");
     }
 }

@@ -22,11 +22,7 @@ pub struct StatesProps {
 #[component]
 pub fn States(StatesProps { run, group }: &StatesProps) -> Html {
     let state = GroupState::new(run.simulation().clone(), run.events(), group).in_phase_of(run);
-    let frame = Frame {
-        width: WIDTH,
-        height: 0,
-        locale: locale(),
-    };
+    let frame = Frame { width: WIDTH, height: 0, locale: locale() };
     let drawn = Same::new(draw_coordinator(&state, frame, run.simulation().now()));
     html! { <div class="sequence-states">{ figure::drawing(&drawn, &|_, _| None) }</div> }
 }
