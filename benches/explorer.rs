@@ -9,7 +9,7 @@
     clippy::as_conversions
 )]
 
-#[path = "../src/verify/tests/checker.rs"]
+#[path = "../src/tools/verify/tests/checker.rs"]
 mod checker;
 #[allow(dead_code, reason = "the other benchmarks have lower limits, too")]
 mod support;

@@ -10,7 +10,7 @@ use orrery_model::base::json;
 use orrery_scenario::{self as scenario, Flavor, Outcome};
 
 #[allow(dead_code, reason = "tests of the core use the rest")]
-#[path = "../src/model/tests/oracle.rs"]
+#[path = "../src/core/model/tests/oracle.rs"]
 mod oracle;
 
 /// Whatever one connection sends, another is still served, and the saved scenario replays.

@@ -1,4 +1,4 @@
-// The types of the results. src/results/tests/types.rs generates this file from their Rust structs.
+// The types of the results. src/tools/results/tests/types.rs generates this file from their Rust structs.
 import type { Assignment, DesignRules } from "./types.js";
 
 /** The named values of a sentence. */

@@ -1,4 +1,4 @@
-// The blocks of a document, as src/model/base/doc.rs defines them. The core lays out every answer, and a command only its listings.
+// The blocks of a document, as src/core/model/base/doc.rs defines them. The core lays out every answer, and a command only its listings.
 import type { Blocks } from "../lib/core-glue.js";
 import { LazyList } from "../lib/lazy-list.js";
 import { sentence } from "../lib/messages.js";

@@ -53,7 +53,7 @@ async function measureGaps(page) {
   return { least, most };
 }
 
-// src/figure/tests/chart_gaps.rs checks the shapes for every system, protocol and kind of incident.
+// src/stage/figure/tests/chart_gaps.rs checks the shapes for every system, protocol and kind of incident.
 test("the chart's gaps on the page add up to the unconsumed time that `run` reports", async (t) => {
   const scenario = {
     scenario: 1,

@@ -49,7 +49,7 @@ test("the core has the advance widths of the page's font", async (t) => {
   }
   const line = ({ first, pairs }) => `(0x${first.toString(16)}, &[${pairs.map((pair) => `(${pair})`).join(", ")}]),`;
   const table = `// Written by tests/e2e/font.test.mjs with ORRERY_BLESS=1.\n&[\n${rows.map(line).join("\n")}\n]\n`;
-  const file = new URL("../../src/figure/draw/advances.in", import.meta.url);
+  const file = new URL("../../src/stage/figure/draw/advances.in", import.meta.url);
   if (process.env.ORRERY_BLESS) writeFileSync(file, table);
   assert.equal(readFileSync(file, "utf8"), table);
 });

@@ -1,5 +1,5 @@
 // The room that the page gives to the steps of the built-in walkthroughs, in both languages, on a laptop and on a phone.
-// src/figure/tests/slides checks that every figure is whole in that room, and fills it.
+// src/stage/figure/tests/slides checks that every figure is whole in that room, and fills it.
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
@@ -8,7 +8,7 @@ import { PHONE } from "./support/drawer.mjs";
 import { openPage } from "./support/page.mjs";
 
 const all = ["walkthroughs", "lessons"].flatMap((name) => {
-  const folder = new URL(`../../src/content/${name}/`, import.meta.url);
+  const folder = new URL(`../../src/tools/content/${name}/`, import.meta.url);
   const files = readdirSync(folder).map((file) => JSON.parse(readFileSync(new URL(file, folder), "utf8")));
   return files.map((file) => ({ name: file.name, steps: file.walkthrough ?? file.scenario.walkthrough }));
 });

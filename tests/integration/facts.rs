@@ -6,7 +6,7 @@
 use orrery_testing::{read, rust_files, tests};
 use regex::Regex;
 
-const CRATES: [&str; 3] = ["analysis", "diagnose", "session"];
+const CRATES: [&str; 3] = ["tools/analysis", "tools/diagnose", "stage/session"];
 
 /// The lines of the product below these paths of `src` that match, each with its file.
 /// Comments and tests are left out.
@@ -48,14 +48,14 @@ fn only_codes_and_redaction_read_a_key_or_an_argument() {
     assert_eq!(
         exempt,
         [
-            "analysis/detectors/kaas/offsets.rs",
-            "analysis/evidence/changes/causes.rs",
-            "analysis/explain/lookup.rs",
-            "analysis/problem/advice.rs",
-            "analysis/redact/explained.rs",
-            "analysis/redact/text.rs",
-            "diagnose/remarks.rs",
-            "session/projection.rs"
+            "tools/analysis/detectors/kaas/offsets.rs",
+            "tools/analysis/evidence/changes/causes.rs",
+            "tools/analysis/explain/lookup.rs",
+            "tools/analysis/problem/advice.rs",
+            "tools/analysis/redact/explained.rs",
+            "tools/analysis/redact/text.rs",
+            "tools/diagnose/remarks.rs",
+            "stage/session/projection.rs"
         ]
     );
 }
@@ -63,19 +63,19 @@ fn only_codes_and_redaction_read_a_key_or_an_argument() {
 #[test]
 fn a_message_is_formatted_only_for_output() {
     let expected = [
-        "analysis/answer/blocks.rs",
-        "analysis/answer/layout.rs",
-        "analysis/arguments/error.rs",
-        "analysis/deployment/script.rs",
-        "analysis/explain/lookup.rs",
-        "analysis/problem/advice.rs",
-        "analysis/problem/finding.rs",
-        "diagnose/answer/blocks.rs",
-        "diagnose/incident/expectation.rs",
-        "session/error.rs",
-        "session/review/blocks.rs",
-        "session/review/entries.rs",
-        "session/walkthrough.rs",
+        "tools/analysis/answer/blocks.rs",
+        "tools/analysis/answer/layout.rs",
+        "tools/analysis/arguments/error.rs",
+        "tools/analysis/deployment/script.rs",
+        "tools/analysis/explain/lookup.rs",
+        "tools/analysis/problem/advice.rs",
+        "tools/analysis/problem/finding.rs",
+        "tools/diagnose/answer/blocks.rs",
+        "tools/diagnose/incident/expectation.rs",
+        "stage/session/error.rs",
+        "stage/session/review/blocks.rs",
+        "stage/session/review/entries.rs",
+        "stage/session/walkthrough.rs",
     ];
     let mut formatting = files(r"\.text\(\)|\.text_in\(|Message::text|\.format\(Locale");
     formatting.dedup();
@@ -95,9 +95,9 @@ fn nothing_is_compared_with_a_key() {
         assert!(Regex::new(pattern).unwrap().is_match(fault), "{fault}");
     }
     // The key of a scenario's error is its public code.
-    let found = matches(&[&CRATES[..], &["figure"]].concat(), pattern);
+    let found = matches(&[&CRATES[..], &["stage/figure"]].concat(), pattern);
     let found = Vec::from_iter(found.iter().map(|(file, _)| file));
-    assert_eq!(found, ["session/projection.rs"]);
+    assert_eq!(found, ["stage/session/projection.rs"]);
 }
 
 #[test]
@@ -117,6 +117,6 @@ fn the_modules_of_an_answer_import_none_of_their_users() {
         ("plan", "difference"),
     ] {
         let import = format!(r"\b(crate|super|difference)::(\{{(.*, )?)?({users})\b");
-        assert_eq!(matches(&[&format!("analysis/{module}")], &import), []);
+        assert_eq!(matches(&[&format!("tools/analysis/{module}")], &import), []);
     }
 }

@@ -39,7 +39,7 @@ fn the_findings_reference_is_up_to_date() {
     generated_page(
         "FINDINGS",
         Locale::English,
-        "`core.ftl` and `findings.ftl` in `src/analysis/messages/en/`",
+        "`core.ftl` and `findings.ftl` in `src/tools/analysis/messages/en/`",
         &english,
     );
     let chinese = reference(
@@ -57,7 +57,7 @@ fn the_findings_reference_is_up_to_date() {
     generated_page(
         "FINDINGS",
         Locale::Chinese,
-        "`src/analysis/messages/zh/` 中的 `core.ftl` 和 `findings.ftl`",
+        "`src/tools/analysis/messages/zh/` 中的 `core.ftl` 和 `findings.ftl`",
         &chinese,
     );
 }

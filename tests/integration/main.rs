@@ -1,4 +1,4 @@
-//! The tests that cross crates. Each crate has its own in `src/NAME/tests`.
+//! The tests that cross crates. Each crate has its own in `src/LAYER/NAME/tests`.
 #![allow(
     clippy::as_conversions,
     clippy::disallowed_methods,
@@ -14,7 +14,7 @@
 
 #[path = "../../fuzz/properties.rs"]
 mod properties;
-#[path = "../../src/analysis/tests/samples.rs"]
+#[path = "../../src/tools/analysis/tests/samples.rs"]
 mod samples;
 
 mod corpus;

@@ -178,7 +178,8 @@ pub fn variables_by_id(locale: &str, name: &str) -> BTreeMap<String, BTreeSet<St
 
 /// The directory of messages of each crate of the core.
 fn core_directories() -> impl Iterator<Item = PathBuf> {
-    let crates = std::fs::read_dir(tests().join("../src")).unwrap();
+    let layers = ["core", "stage", "tools"].map(|layer| tests().join("../src").join(layer));
+    let crates = layers.into_iter().flat_map(|layer| std::fs::read_dir(layer).unwrap());
     let directories = crates.map(|entry| entry.unwrap().path().join("messages"));
     directories.filter(|directory| directory.is_dir())
 }

@@ -20,7 +20,7 @@ test("each crate of the core has one binary of integration tests", () => {
   );
   const tested = packages.filter(({ dependencies }) => dependencies.some(({ name }) => name === "orrery-testing"));
   const core = tested.filter(({ name }) => name !== "orrery-web");
-  assert.equal(core.length, trackedFiles(":(glob)src/*/build.rs").length + 1);
+  assert.equal(core.length, trackedFiles(":(glob)src/*/*/build.rs").length + 1);
   assert.deepEqual(defaults.sort(), core.map(({ id }) => id).sort());
   for (const { name, targets } of core) {
     const tests = targets.filter(({ kind }) => kind.includes("test")).map((target) => target.name);
@@ -29,8 +29,8 @@ test("each crate of the core has one binary of integration tests", () => {
 });
 
 test("every file in a crate's tests is a module of that binary", () => {
-  for (const path of trackedFiles(":(glob)src/*/tests/*.rs", ":(glob)src/*/tests/*/mod.rs", ":!*/main.rs")) {
-    const [, directory, name] = path.match(/^(src\/\w+\/tests)\/(\w+)/);
+  for (const path of trackedFiles(":(glob)src/*/*/tests/*.rs", ":(glob)src/*/*/tests/*/mod.rs", ":!*/main.rs")) {
+    const [, directory, name] = path.match(/^(src\/\w+\/\w+\/tests)\/(\w+)/);
     assert.match(readFileSync(`${directory}/main.rs`, "utf8"), new RegExp(`^mod ${name};`, "m"), path);
   }
 });
@@ -45,9 +45,9 @@ test("every property test takes the shared configuration, which has a fixed seed
 });
 
 test("only the listed example scenarios are embedded from tests/", () => {
-  const sources = trackedFiles("src/*.rs", "web/*.rs", "npm/*.rs", ":!src/*/tests/*");
+  const sources = trackedFiles("src/*.rs", "web/*.rs", "npm/*.rs", ":!src/*/*/tests/*");
   const hasTestPath = (path) => /"(\.\.\/)*tests[/"]/.test(readFileSync(path, "utf8"));
-  assert.deepEqual(sources.filter(hasTestPath), ["src/content/build.rs"]);
+  assert.deepEqual(sources.filter(hasTestPath), ["src/tools/content/build.rs"]);
 });
 
 test("the page's sample volume and log are the ones that the tests check", () => {

@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { CHARACTERS } from "../../xtask/js/font.js";
 
 test("the page's font is cut to include every character of the English messages", () => {
-  const patterns = ["web/messages/en/*.ftl", "src/*/messages/en/*.ftl"];
+  const patterns = ["web/messages/en/*.ftl", "src/*/*/messages/en/*.ftl"];
   const paths = execFileSync("git", ["ls-files", ...patterns], { encoding: "utf8" }).match(/.+/g);
   const used = new Set(paths.flatMap((path) => [...readFileSync(path, "utf8").replace(/^#.*/gm, "")]));
   // The language menu names Chinese in Chinese.

@@ -178,7 +178,9 @@ fn run_part(part: &Part, classpath: &str) -> Result<()> {
                 .args(NATIVE)
                 .args(["--test=integration", "every_listed_statement_is_classified"])
                 .run()
-                .context("give each statement named above a row in src/input/log/vocabulary.tsv")
+                .context(
+                    "give each statement named above a row in src/tools/input/log/vocabulary.tsv",
+                )
         }
         Part::Script => node("script", &[]),
     }

@@ -33,7 +33,7 @@ export interface Pod {
 /** By broker id and name. */
 export type BrokerSettings = Record<string, Record<string, string>>;
 
-/** The state of a StatefulSet. `Rollout` in src/input/copy/rollout.rs explains the fields. */
+/** The state of a StatefulSet. `Rollout` in src/tools/input/copy/rollout.rs explains the fields. */
 export interface Rollout {
   generation: number;
   observedGeneration: number;
@@ -56,7 +56,7 @@ export interface Contents {
   /** The release that the user has named. */
   kaasVersion?: string;
   rollout?: Rollout;
-  /** By broker id. `Healthz` in src/input/copy/manifest.rs explains the fields. */
+  /** By broker id. `Healthz` in src/tools/input/copy/manifest.rs explains the fields. */
   healthz?: Record<string, Record<string, number>>;
   brokerSettings?: BrokerSettings;
   quorumFailure?: QuorumFailure;

@@ -472,7 +472,7 @@ test("a damaged offsets file gets its one right content, also if the command run
 /** The commands in the runbook, the findings and the lessons, in both languages. */
 function publishedCommands() {
   const strings = (value) => (typeof value === "string" ? [value] : Object.values(value ?? {}).flatMap(strings));
-  const lessons = join(tests, "../src/content/lessons");
+  const lessons = join(tests, "../src/tools/content/lessons");
   const texts = [
     ...["ONCALL", "ONCALL.zh", "FINDINGS", "FINDINGS.zh"].map((name) => read(tests, `../docs/reference/${name}.md`)),
     ...readdirSync(lessons).flatMap((name) => strings(JSON.parse(read(lessons, name)))),

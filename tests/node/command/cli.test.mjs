@@ -244,7 +244,7 @@ test("json is what the functions of the package return", async () => {
 });
 
 test("commands that lessons name run on a volume as they are written", () => {
-  const lessons = readdirSync(join(tests, "../src/content/lessons")).map((name) => json(`../src/content/lessons/${name}`));
+  const lessons = readdirSync(join(tests, "../src/tools/content/lessons")).map((name) => json(`../src/tools/content/lessons/${name}`));
   const texts = lessons.flatMap(({ remedy, checks }) => [remedy ?? {}, ...checks]).flatMap(Object.values);
   const named = new Set(texts.flatMap((text) => [...text.matchAll(/`kaas-orrery ([^`]+)`/g)].map(([, command]) => command)));
   assert.ok(named.size > 0);
@@ -366,7 +366,7 @@ test("the command line uses every message of its catalogue and no missing one", 
   const isUsed = (key) => new RegExp(`">?${key.replace(/^column-/, "")}"`).test(code) || read("npm/shared/messages/en/cli.ftl").includes(`{ ${key} }`);
   assert.deepEqual(english.filter((key) => !isUsed(key)), [], "unused");
   const used = code.match(/(?<=(sentence|refuse|progress)\(")[^"]+|(?<=")(help|usage|show|gate|learn|claims)-[a-z-]+(?=")/g);
-  const known = [...english, ...keys("en/package"), ...keys("en/diagnose", "src/diagnose"), ...keys("en/core", "src/analysis"), ...keys("en/core", "src/session")];
+  const known = [...english, ...keys("en/package"), ...keys("en/diagnose", "src/tools/diagnose"), ...keys("en/core", "src/tools/analysis"), ...keys("en/core", "src/stage/session")];
   assert.deepEqual(used.filter((key) => !known.includes(key)), [], "missing");
   assert.deepEqual(keys("zh/cli").sort(), english.sort(), "translated");
 });

@@ -8,7 +8,7 @@ import { test } from "node:test";
 import { cli, folder, home, json, tests, timedVolume } from "../../support/node/project.mjs";
 import { installTools, KAFKA_SCRIPTS, KUBECTL } from "../../support/node/tools.mjs";
 
-const WALKTHROUGH = "../src/content/walkthroughs/design-stable-divisor.json";
+const WALKTHROUGH = "../src/tools/content/walkthroughs/design-stable-divisor.json";
 const MESSY = join(tests, "snapshots/messy.tar");
 const LOSS = ["before", "after"].map((name) => join(tests, `cases/guard/loss-while-broker-down.${name}.tar.gz`));
 const LOG = join(tests, "cases/logs/reports/01/input.log");

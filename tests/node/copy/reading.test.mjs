@@ -1,4 +1,4 @@
-// The command and the library read a copy in every form. src/input/tests/copies.rs has the forms and their damage.
+// The command and the library read a copy in every form. src/tools/input/tests/copies.rs has the forms and their damage.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";

@@ -1,4 +1,4 @@
-// The library functions and the command. The rules are tested in src/diagnose/tests.
+// The library functions and the command. The rules are tested in src/tools/diagnose/tests.
 import assert from "node:assert/strict";
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

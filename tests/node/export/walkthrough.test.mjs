@@ -7,7 +7,7 @@ import { test } from "node:test";
 import { exportWalkthrough } from "kaas-orrery";
 import { cli, folder, tests } from "../../support/node/project.mjs";
 
-const FILE = join(tests, "../src/content/walkthroughs/design-stable-divisor.json");
+const FILE = join(tests, "../src/tools/content/walkthroughs/design-stable-divisor.json");
 const scenario = JSON.parse(readFileSync(FILE, "utf8"));
 
 test("--markdown writes a document with a figure per step, in either language", () => {

@@ -1,4 +1,4 @@
-// A pass needs evidence for the whole step. src/analysis/tests/gates replays the real runs, and changes each cell of a snapshot.
+// A pass needs evidence for the whole step. src/tools/analysis/tests/gates replays the real runs, and changes each cell of a snapshot.
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

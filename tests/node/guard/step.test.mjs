@@ -1,4 +1,4 @@
-// `guard` runs programs and waits as the core tells it. src/analysis/tests/gates judges those decisions.
+// `guard` runs programs and waits as the core tells it. src/tools/analysis/tests/gates judges those decisions.
 import assert from "node:assert/strict";
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";

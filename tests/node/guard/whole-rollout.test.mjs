@@ -1,4 +1,4 @@
-// A pass covers the whole rollout, or says what it does not cover. src/analysis/tests/gates replays the real runs of `guard`.
+// A pass covers the whole rollout, or says what it does not cover. src/tools/analysis/tests/gates replays the real runs of `guard`.
 import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -105,9 +105,9 @@ test("every export is declared, and its results satisfy the declaration", async 
   samples.call("groupFromTables", readFileSync(join(tests, "cases/kafka-tables/faults/idle.txt"), "utf8"));
   sampleTables(samples);
   samples.call("figure", { kind: "deploy", options: { consumers: 1, partitions: 2 } }, { theme: "dark" });
-  samples.call("exportWalkthrough", json("../src/content/walkthroughs/design-stable-divisor.json"));
+  samples.call("exportWalkthrough", json("../src/tools/content/walkthroughs/design-stable-divisor.json"));
   const rules = { offsetsLoad: "always", statusMs: 500 };
-  samples.call("compareDesign", json("../src/content/walkthroughs/design-stable-divisor.json"), { rules });
+  samples.call("compareDesign", json("../src/tools/content/walkthroughs/design-stable-divisor.json"), { rules });
   samples.call("runbook");
   for (const { id } of orrery.drill(1).fixes) samples.call("drill", 1, { fix: id });
   assert.deepEqual([...samples.exports].sort(), Object.keys(orrery).sort(), "every export needs a sample");

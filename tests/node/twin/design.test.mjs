@@ -75,7 +75,7 @@ test("a Cluster gives a group's stored offsets, and the error of a refused commi
 });
 
 test("the rules of the options add to those of a scenario", () => {
-  const scenario = json("../src/content/walkthroughs/design-stable-divisor.json");
+  const scenario = json("../src/tools/content/walkthroughs/design-stable-divisor.json");
   const { changes, remarks } = compareDesign(
     { ...scenario, rules: { placement: "rendezvous" } },
     { rules: { fallback: "by-id", commitCheck: "none" } },

@@ -75,7 +75,10 @@ pub fn tests(
     filter: Option<&str>,
     durations: &mut Durations,
 ) -> Result<()> {
-    let is_crate = |name: &&str| root().join("src").join(name).join("tests").is_dir();
+    let is_crate = |name: &&str| {
+        let layers = ["src/core", "src/stage", "src/tools"];
+        layers.iter().any(|layer| root().join(layer).join(name).join("tests").is_dir())
+    };
     let package = filter.filter(is_crate).map(|name| format!("--package=orrery-{name}"));
     let (crates, filter) = match &package {
         Some(package) => (vec![package.as_str()], None),

@@ -18,7 +18,7 @@ pub enum Stage {
     Native,
     /// Part of native: the core's unit tests.
     Unit,
-    /// Part of native: the tests in src/*/tests and tests/integration.
+    /// Part of native: the tests in src/*/*/tests and tests/integration.
     Integration,
     /// Part of native: the page's unit tests.
     Web,

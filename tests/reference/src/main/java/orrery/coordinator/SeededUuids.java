@@ -7,7 +7,7 @@ import java.security.Security;
 import java.util.SplittableRandom;
 
 /**
- * Makes {@code UUID.randomUUID} return the sequence of {@code Outbox::random} in src/model/protocol/handler.rs.
+ * Makes {@code UUID.randomUUID} return the sequence of {@code Outbox::random} in src/core/model/protocol/handler.rs.
  * Assignments depend on member ids, so Kafka and the model must generate the same ones.
  */
 public final class SeededUuids extends SecureRandomSpi {
