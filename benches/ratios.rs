@@ -20,9 +20,8 @@ use std::num::NonZeroU32;
 use std::process::ExitCode;
 use std::sync::Arc;
 
-use orrery_analysis::plan::{
-    BrokerSelection, Change, Plan, PlanOptions, PlanStart, ShutdownMode, plan,
-};
+use orrery_analysis::plan::{PlanOptions, PlanStart, plan};
+use orrery_measure::plan::{BrokerSelection, Change, Plan, ShutdownMode, Start};
 use orrery_model::base::hash::{FNV_BASIS, FNV_PRIME, fnv1a_32};
 use orrery_model::kaas::assignment::{Assignment, BrokerRow, GroupEntry, Health};
 use orrery_model::kaas::placement::{Entries, Placement, coordinators_of, coordinators_of_lines};
@@ -216,7 +215,9 @@ fn restart(assignment: &str) -> Plan {
         batch: NonZeroU32::MIN,
     };
     let assignment = Assignment::parse(assignment).unwrap();
-    plan(&PlanStart::new(assignment, []), &[restart], &PlanOptions::default()).unwrap().plan
+    plan(&PlanStart::from(Start::new(assignment, [])), &[restart], &PlanOptions::default())
+        .unwrap()
+        .plan
 }
 
 /// Ids as they occur: short ones, connector names, dotted ones with a suffix.

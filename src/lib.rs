@@ -29,13 +29,9 @@
 
 pub mod messages;
 
-pub use orrery_analysis::answer::Tone;
 pub use orrery_analysis::ignore::Ignore;
-pub use orrery_analysis::judge::{Gate, GateStatus};
-pub use orrery_analysis::plan::{
-    Active, AllKeyword, BrokerSelection, Change, Consumers, Limit, Metric,
-    PlanOptions as PlanAssumptions, ShutdownMode,
-};
+pub use orrery_analysis::judge::Gate;
+pub use orrery_analysis::plan::{Limit, Metric, PlanOptions as PlanAssumptions};
 pub use orrery_analysis::problem::Finding;
 pub use orrery_analysis::registry::Severity;
 pub use orrery_analysis::tables::{Trend, TrendConditions as DiffConditions};
@@ -43,6 +39,11 @@ pub use orrery_analysis::verdict::{Conditions as AnalyzeConditions, Status};
 pub use orrery_diagnose::Inputs as DiagnosisInputs;
 pub use orrery_diagnose::incident::Cause;
 pub use orrery_input::volume::File;
+pub use orrery_measure::answer::GateStatus;
+pub use orrery_measure::answer::Tone;
+pub use orrery_measure::plan::{
+    Active, AllKeyword, BrokerSelection, Change, Consumers, ShutdownMode,
+};
 pub use orrery_model::base::hash::{fnv1a_32, java_hash_code};
 pub use orrery_model::base::list::List;
 pub use orrery_model::base::messages::{Locale, Message};

@@ -16,6 +16,7 @@ pub fn format(
         orrery_model::keys::translations,
         orrery_input::keys::translations,
         orrery_scenario::keys::translations,
+        orrery_measure::keys::translations,
         orrery_analysis::keys::translations,
         orrery_diagnose::keys::translations,
         orrery_verify::keys::translations,

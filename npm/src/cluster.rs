@@ -1,9 +1,9 @@
 //! The package's `Cluster`.
 
-use orrery_analysis::offset_rows::stored_offsets;
-use orrery_analysis::ownership::impact::RunImpact;
 use orrery_analysis::plan::PlanStart;
 use orrery_analysis::volume::{File, Gap, Volume};
+use orrery_measure::offset_rows::stored_offsets;
+use orrery_measure::ownership::impact::RunImpact;
 use orrery_model::base::time::Millis;
 use orrery_results::simulation::Impact;
 use orrery_scenario::Interpreter;
@@ -41,8 +41,9 @@ impl Cluster {
         let files = Vec::from_iter(files.into_iter().map(File::from));
         let volume = Volume::read(files.clone());
         accepted_assignment(&volume, "volume")?;
-        let active =
-            PlanStart::of_volume(&volume).map(|start| start.active_groups()).unwrap_or_default();
+        let active = PlanStart::of_volume(&volume)
+            .map(|start| start.cluster.active_groups())
+            .unwrap_or_default();
         let texts = Vec::from_iter(volume.texts(&files));
         let interpreter = interpret_volume(head, &texts, volume.version.simulated(), active)
             .map_err(in_argument("head"))?;

@@ -2,7 +2,8 @@
 
 use js_sys::Function;
 use orrery::Locale;
-use orrery_analysis::deployment::{self, DeploymentComparison};
+use orrery_measure::deployment;
+use orrery_measure::deployment::DeploymentComparison;
 use orrery_model::sim::{Uninterrupted, complete};
 use wasm_bindgen::prelude::*;
 

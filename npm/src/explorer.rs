@@ -1,8 +1,8 @@
 //! Exhaustive state exploration of a small cluster.
 
 use js_sys::Function;
-use orrery_analysis::answer::{sentence, then};
 use orrery_figure::review;
+use orrery_measure::answer::{sentence, then};
 use orrery_model::base::messages::Message;
 use orrery_model::protocol::rules::Rules;
 use orrery_results::simulation::{AgainstKaas, Explored};

@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use orrery_analysis::arguments::{ArgumentError, TopicId, read};
 use orrery_analysis::assignors::duplicate_member;
 use orrery_analysis::tables::assignor_input;
 use orrery_input::tables::{Tables, is_table};
+use orrery_measure::arguments::{ArgumentError, TopicId, read};
 use orrery_model::assignor::{Group, Member, Partition, Topic};
 use orrery_model::base::json::{self, Entries, Path};
 use orrery_model::base::limits;

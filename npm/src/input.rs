@@ -153,14 +153,14 @@ impl Read for Source<'_> {
 #[wasm_bindgen(js_name = besideBroker)]
 #[must_use]
 pub fn beside_broker() -> String {
-    orrery_analysis::answer::BESIDE_BROKER.to_owned()
+    orrery_measure::answer::BESIDE_BROKER.to_owned()
 }
 
 /// The pattern of the lines that an error must not quote from a tool's output.
 #[wasm_bindgen(js_name = secretLines)]
 #[must_use]
 pub fn secret_lines() -> String {
-    orrery_analysis::answer::SECRET_LINES.to_owned()
+    orrery_measure::answer::SECRET_LINES.to_owned()
 }
 
 /// Whether JSON text has a field that only `assignment.json` has.

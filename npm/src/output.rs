@@ -3,7 +3,7 @@
 use std::mem::take;
 
 use orrery::{Answer, Error, List, Locale};
-use orrery_analysis::answer::Layout;
+use orrery_measure::answer::Layout;
 use orrery_model::base::doc::{Block, Doc};
 use orrery_model::base::markdown;
 use serde::Serialize;
@@ -145,7 +145,7 @@ impl Blocks {
 }
 
 /// An answer that has no details, in the language with this tag.
-pub fn answer(answer: orrery_analysis::answer::Answer, language: &str) -> Answer {
+pub fn answer(answer: orrery_measure::answer::Answer, language: &str) -> Answer {
     Answer::new(answer, Locale::from_tag(language))
 }
 

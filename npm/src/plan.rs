@@ -8,10 +8,12 @@ use std::sync::Arc;
 
 use js_sys::Function;
 use orrery::{Changes, Locale, Plan};
-use orrery_analysis::answer::{Command, Target};
-use orrery_analysis::arguments::ArgumentError;
-use orrery_analysis::plan::{self, Consumers, PlanOptions, StepError, WrittenStep};
+use orrery_analysis::plan;
+use orrery_analysis::plan::{PlanOptions, StepError, WrittenStep};
 use orrery_analysis::redact::Redaction;
+use orrery_measure::answer::{Command, Target};
+use orrery_measure::arguments::ArgumentError;
+use orrery_measure::plan::Consumers;
 use orrery_model::base::json;
 use orrery_model::base::messages::Localize;
 use orrery_model::kaas::movement::{Handover, Move};

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use orrery_analysis::arguments::{HealthName, read};
+use orrery_measure::arguments::{HealthName, read};
 use orrery_model::base::json;
 use orrery_model::kaas::assignment::{Assignment, BrokerRow};
 use orrery_model::kaas::controller::{self, Inputs};

@@ -1,6 +1,6 @@
 //! The `rules` argument.
 
-use orrery_analysis::arguments::read;
+use orrery_measure::arguments::read;
 use orrery_model::base::json;
 use orrery_model::base::json::de::Mismatch;
 use orrery_model::base::messages::Message;

@@ -1,7 +1,7 @@
 //! Running, recording and translating scenarios.
 
 use js_sys::Function;
-use orrery_analysis::ownership::impact::RunImpact;
+use orrery_measure::ownership::impact::RunImpact;
 use orrery_model::base::duration::Clock;
 use orrery_model::sim::Simulation;
 use orrery_results::simulation::{self, Impact};

@@ -1,12 +1,12 @@
 //! Apache Kafka's admin tables.
 
-use orrery_analysis::answer::System;
 use orrery_analysis::redact::hide_names;
 use orrery_analysis::tables;
 use orrery_input::copy::Extras;
 use orrery_input::tables as input;
 use orrery_input::tables::{NamedText, TableError, Tables};
 use orrery_input::volume::File;
+use orrery_measure::answer::System;
 use wasm_bindgen::prelude::*;
 
 use crate::convert::to_js;

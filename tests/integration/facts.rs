@@ -49,8 +49,8 @@ fn only_codes_and_redaction_read_a_key_or_an_argument() {
         exempt,
         [
             "tools/analysis/detectors/kaas/offsets.rs",
-            "tools/analysis/evidence/changes/causes.rs",
-            "tools/analysis/explain/lookup.rs",
+            "core/measure/plan/causes.rs",
+            "core/measure/explain/lookup.rs",
             "tools/analysis/problem/advice.rs",
             "tools/analysis/redact/explained.rs",
             "tools/analysis/redact/text.rs",
@@ -63,11 +63,11 @@ fn only_codes_and_redaction_read_a_key_or_an_argument() {
 #[test]
 fn a_message_is_formatted_only_for_output() {
     let expected = [
-        "tools/analysis/answer/blocks.rs",
-        "tools/analysis/answer/layout.rs",
-        "tools/analysis/arguments/error.rs",
-        "tools/analysis/deployment/script.rs",
-        "tools/analysis/explain/lookup.rs",
+        "core/measure/answer/blocks.rs",
+        "core/measure/answer/layout.rs",
+        "core/measure/arguments/error.rs",
+        "core/measure/deployment/script.rs",
+        "core/measure/explain/lookup.rs",
         "tools/analysis/problem/advice.rs",
         "tools/analysis/problem/finding.rs",
         "tools/diagnose/answer/blocks.rs",

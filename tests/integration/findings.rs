@@ -4,9 +4,9 @@
 
 use std::collections::BTreeSet;
 
-use orrery_analysis::answer::{Step, System, Target, sections, then};
 use orrery_analysis::registry::{self, Versions};
 use orrery_analysis::volume::{RunningVersion, Severity};
+use orrery_measure::answer::{Step, System, Target, sections, then};
 use orrery_model::base::messages::{Catalogue, Key, Locale};
 use orrery_model::protocol::version::Version;
 use orrery_testing::generated_page;

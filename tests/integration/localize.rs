@@ -2,13 +2,12 @@
 
 use std::num::NonZeroU32;
 
-use orrery_analysis::plan::{
-    AllKeyword, BrokerSelection, Change, PlanOptions, PlanStart, ShutdownMode, rollout,
-};
+use orrery_analysis::plan::{PlanOptions, PlanStart, rollout};
 use orrery_analysis::tables;
 use orrery_analysis::volume::report::{analyze, view_of};
 use orrery_analysis::volume::{File, Volume};
 use orrery_input::tables::Tables;
+use orrery_measure::plan::{AllKeyword, BrokerSelection, Change, ShutdownMode};
 use orrery_model::base::messages::{Locale, Localize};
 use orrery_model::protocol::rules::{Divisor, Rules};
 use orrery_testing::{read, tests};
@@ -22,7 +21,7 @@ use crate::samples::volume;
 fn results_for_a_volume() {
     let (healthy, rules) = (volume("healthy"), Rules::default());
     check(analyze(&volume("messy")));
-    check(orrery_analysis::explain::explain(&view_of(&healthy).unwrap(), "search", &rules));
+    check(orrery_measure::explain::explain(&view_of(&healthy).unwrap(), "search", &rules));
     let lone_assignment = Volume::read(vec![File {
         path: "assignment.json".to_owned(),
         text: volume("mid-rollout").accepted().map(|assignment| assignment.to_text()),

@@ -3,10 +3,10 @@
 
 use std::sync::Arc;
 
-use orrery_analysis::deployment::{Deployment, compare};
 use orrery_diagnose::incident::{Cause, Detail, Facts, Protocol, replay};
 use orrery_input::tables::Tables;
 use orrery_lab::{Lab, Source};
+use orrery_measure::deployment::{Deployment, compare};
 use orrery_model::assignor::{Assignor, Partition};
 use orrery_model::base::json::{self, Json};
 use orrery_model::client::{

@@ -1,6 +1,6 @@
 //! Errors are thrown as plain objects, from which error.js builds an `OrreryError`.
 
-use orrery_analysis::arguments::{ArgumentError, Problem};
+use orrery_measure::arguments::{ArgumentError, Problem};
 use serde::Serialize;
 use wasm_bindgen::JsValue;
 

@@ -2,8 +2,7 @@
 
 use std::sync::Arc;
 
-use orrery_analysis::arguments;
-use orrery_analysis::volume::{File, FileKind, Volume};
+use orrery_analysis::volume::{File, FileKind, Volume, assignment_of};
 use orrery_input::copy::{Extras, is_manifest};
 use orrery_model::kaas::assignment::Assignment;
 use wasm_bindgen::prelude::*;
@@ -72,7 +71,7 @@ pub fn accepted_assignment(
     about: &'static str,
 ) -> Result<Arc<Assignment>, JsValue> {
     let in_file = |error| ThrownError::new(about, error).in_file(volume.assignment_path());
-    Ok(arguments::assignment_of(volume).map_err(in_file)?.assignment.clone())
+    Ok(assignment_of(volume).map_err(in_file)?.assignment.clone())
 }
 
 /// The path and text of each file of a snapshot.

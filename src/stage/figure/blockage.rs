@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use orrery_analysis::overview::Blockage;
-use orrery_analysis::wording::counted;
+use orrery_measure::answer::counted;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::{first_few, shown};

@@ -2,9 +2,8 @@
 
 use std::mem::discriminant;
 
-use orrery_analysis::answer::Tone;
 use orrery_analysis::difference::overview::{Cell, Measure, Overview, Panel, Row, State};
-use orrery_analysis::wording::counted;
+use orrery_measure::answer::{Tone, counted};
 use orrery_model::base::messages::{Message, grouped};
 use orrery_model::base::names::shown;
 

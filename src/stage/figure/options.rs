@@ -1,7 +1,7 @@
 //! The options with which the command line and the library draw a figure.
 
-use orrery_analysis::arguments::{ArgumentError, read};
-use orrery_analysis::ownership::Workload;
+use orrery_measure::arguments::{ArgumentError, read};
+use orrery_measure::ownership::Workload;
 use orrery_model::base::json;
 use orrery_model::base::limits::TIME_MAX;
 use orrery_model::base::messages::Locale;

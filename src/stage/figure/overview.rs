@@ -1,7 +1,7 @@
 //! One copy of a real cluster: a card per broker, with its affected groups by name and the others as a count.
 
-use orrery_analysis::answer::Tone;
 use orrery_analysis::overview::{Card, Overview, State};
+use orrery_measure::answer::Tone;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::shown;

@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use orrery_analysis::answer::Answer;
-use orrery_analysis::plan::{Load, Plan};
+use orrery_measure::answer::Answer;
+use orrery_measure::plan::{Load, Plan};
 use orrery_model::base::cast::{u64_of, usize_of};
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::assignment::Health;

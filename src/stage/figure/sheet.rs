@@ -1,6 +1,6 @@
 //! Figures under a title, as one SVG file.
 
-use orrery_analysis::answer::Answer;
+use orrery_measure::answer::Answer;
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::{Locale, Message};
 use orrery_model::base::names::first_few;

@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use orrery_analysis::deployment::DeploymentComparison;
-use orrery_analysis::ownership::Ownership;
 use orrery_analysis::tables::Explanation;
 use orrery_input::volume::Volume;
+use orrery_measure::deployment::DeploymentComparison;
+use orrery_measure::ownership::Ownership;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::duration;
 use orrery_model::base::error::ModelError;

@@ -1,6 +1,6 @@
 //! The ways to start a session other than from a file.
 
-use orrery_analysis::ownership::Workload;
+use orrery_measure::ownership::Workload;
 use orrery_model::base::json::Json;
 use orrery_model::base::limits::{BROKERS_MAX, within};
 use orrery_model::base::time::Millis;

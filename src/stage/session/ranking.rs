@@ -1,7 +1,7 @@
 //! Which variation of a group's consumers is interrupted least, over several phases of their timers.
 
-use orrery_analysis::answer::{Amount, Answer, Costs, Tone, Worse, then};
-use orrery_analysis::experiment::{
+use orrery_measure::answer::{Amount, Answer, Costs, Tone, Worse, then};
+use orrery_measure::experiment::{
     Assumption, Column, ConsumerExperiment, Metric, Standing, Table, Turn, opposite_variation,
 };
 use orrery_model::base::cast::u64_of;

@@ -5,7 +5,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use orrery_analysis::ownership::Workload;
+use orrery_measure::ownership::Workload;
 use orrery_model::base::json::{self, Json};
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;

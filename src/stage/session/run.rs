@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock};
 
-use orrery_analysis::ownership::Ownership;
-use orrery_analysis::ownership::disruption::Disruption;
+use orrery_measure::ownership::Ownership;
+use orrery_measure::ownership::disruption::Disruption;
 use orrery_model::base::cast::usize_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::Arc;
 
-use orrery_analysis::ownership::Workload;
+use orrery_measure::ownership::Workload;
 use orrery_model::base::time::Millis;
 use orrery_model::base::undo::UndoStack;
 use orrery_scenario::walkthrough;

@@ -2,15 +2,15 @@
 
 use std::collections::BTreeMap;
 
-use orrery_analysis::answer::{Answer, Target};
 use orrery_analysis::difference::{Compared, Request};
 use orrery_analysis::evidence::{self, Evidence};
 use orrery_analysis::ignore::Ignore;
 use orrery_analysis::plan::{self, PlanOptions};
 use orrery_analysis::tables::TrendConditions;
 use orrery_analysis::volume::report::{Analysis, Options};
-use orrery_input::copy::{Extras, Pod, Rollout, Source};
+use orrery_input::copy::{Extras, Pod, Rollout};
 use orrery_input::volume::{File, Volume};
+use orrery_measure::answer::{Answer, Source, Target};
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::time::{Millis, WallTime};
 use orrery_model::client::{NetworkFault, TrafficFilter};
@@ -131,7 +131,7 @@ impl VolumeSnapshot {
 
     fn target(&self, paths: &[&str]) -> Target {
         let paths = paths.iter().copied().map(str::to_owned).collect();
-        Target::new(&[&self.extras], paths, Vec::new())
+        Extras::target_of(&[&self.extras], paths, Vec::new())
     }
 }
 

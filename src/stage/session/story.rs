@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use orrery_analysis::answer::then;
+use orrery_measure::answer::then;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_scenario::Flavor;

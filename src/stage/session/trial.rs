@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 use std::sync::Arc;
 
-use orrery_analysis::deployment::Deployment;
-use orrery_analysis::experiment::{Assumption, Trace, opposite_variation, rest};
-use orrery_analysis::ownership::Ownership;
+use orrery_measure::deployment::Deployment;
+use orrery_measure::experiment::{Assumption, Trace, opposite_variation, rest};
+use orrery_measure::ownership::Ownership;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::json::Json;
 use orrery_model::base::time::Millis;

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use orrery_analysis::deployment::RebalanceProtocol;
+use orrery_measure::deployment::RebalanceProtocol;
 use orrery_model::base::json::Json;
 use orrery_model::base::messages::{Locale, Message};
 use orrery_model::base::time::Millis;

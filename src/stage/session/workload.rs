@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use orrery_analysis::ownership::Workload;
+use orrery_measure::ownership::Workload;
 use orrery_model::base::json::Json;
 use orrery_model::client::{OffsetReset, Settings};
 use orrery_scenario::value::with;

@@ -2,12 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use orrery_measure::arguments::ArgumentError;
 use orrery_model::assignor::{Assignor, Group};
-use orrery_model::base::json;
 use orrery_model::base::messages::Message;
-use orrery_model::base::names;
+use orrery_model::base::{json, names};
 
-use super::arguments::ArgumentError;
 use crate::keys;
 
 /// The index of the first member that repeats an id, and the error for it.

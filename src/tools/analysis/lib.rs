@@ -1,30 +1,21 @@
-//! Questions about a cluster or a volume: explanations, findings, differences and plans.
+//! Questions about a cluster or a volume: findings, differences and plans.
 //!
 //! It does not read logs or keep a document, and draws nothing.
 #![cfg_attr(not(test), deny(clippy::disallowed_fields))]
 
-pub mod answer;
-pub mod arguments;
 pub mod assignors;
-
-pub mod deployment;
 pub mod detectors;
 pub mod difference;
 pub mod evidence;
-pub mod experiment;
-pub mod explain;
-
 pub mod guard;
 pub mod ignore;
 pub mod judge;
-pub mod offset_rows;
 pub mod overview;
-pub mod ownership;
 pub mod plan;
 pub mod problem;
-
 pub mod redact;
 pub mod registry;
+pub mod remedy;
 pub mod tables;
 pub mod verdict;
 pub mod volume;
@@ -41,6 +32,7 @@ pub mod comparison {
 /// The keys of the messages in `messages/`.
 pub mod keys {
     pub(crate) use orrery_input::keys::*;
+    pub(crate) use orrery_measure::keys::*;
     use orrery_model::base::messages::{Catalogue, Key, Translations};
     pub(crate) use orrery_model::keys::*;
 

@@ -1,15 +1,8 @@
-//! Building blocks for the sentences and commands of several crates.
+//! Building blocks for the sentences about real clusters.
 
 use orrery_model::base::duration;
 use orrery_model::base::json::quoted;
-use orrery_model::base::messages::{Key, Message, needs_escaping};
-
-/// The message with the argument `count`, or `None` unless the count is positive.
-#[must_use]
-pub fn counted(key: Key, count: impl TryInto<u64>) -> Option<Message> {
-    let count: u64 = count.try_into().ok()?;
-    (count > 0).then(|| Message::new(key).with("count", count))
-}
+use orrery_model::base::messages::Message;
 
 /// An age, rounded down. It has no minutes, because it stands beside timeouts in seconds.
 pub(crate) fn age(ms: u64) -> Vec<Message> {
@@ -42,29 +35,6 @@ pub(crate) fn listed_partitions<'t>(
 }
 
 const ITEMS_SHOWN: usize = 8;
-
-/// One shell word: `prefix`, which the shell expands, followed by `text`, which it must not.
-///
-/// POSIX quoting would leave control characters in the command, where a terminal acts on them.
-#[must_use]
-pub fn shell_word(prefix: &str, text: &str) -> String {
-    if text.chars().all(|ch| ch.is_ascii_alphanumeric() || "-_./ ".contains(ch)) {
-        return format!("\"{prefix}{text}\"");
-    }
-    let mut word = match prefix {
-        "" => "$'".to_owned(),
-        _ => format!("\"{prefix}\"$'"),
-    };
-    for ch in text.chars() {
-        let is_visible = ch.is_ascii_graphic() || ch == ' ' || ch.is_alphanumeric();
-        if is_visible && !needs_escaping(ch) && !"'\\!".contains(ch) {
-            word.push(ch);
-        } else {
-            word.extend(ch.to_string().bytes().map(|byte| format!("\\x{byte:02x}")));
-        }
-    }
-    word + "'"
-}
 
 /// Lists the first few group ids in quotes. `None` without an id.
 pub(crate) fn listed_groups(ids: impl IntoIterator<Item = impl AsRef<str>>) -> Option<String> {

@@ -1,9 +1,8 @@
 //! Evidence for or against a claim: a result that the model can reproduce.
 
-use orrery_analysis::arguments::ArgumentError;
+use orrery_measure::arguments::ArgumentError;
 use orrery_model::base::cast::u32_of;
-use orrery_model::base::json;
-use orrery_model::base::limits;
+use orrery_model::base::{json, limits};
 use orrery_model::kaas::routing::Brokers;
 use orrery_scenario::{self as scenario, Outcome};
 use orrery_verify::explore::{Bounds, Explorer};

@@ -14,8 +14,7 @@ use orrery_session::snapshot::Check;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
-use super::runbook::paragraphs;
-use super::runbook::remedies;
+use super::runbook::{paragraphs, remedies};
 use super::{Translated, load, unpacked};
 
 /// Returns all lessons by name. [`course`](super::course()) has the order in which to take them.
@@ -96,7 +95,7 @@ impl Lesson {
     pub(crate) fn steps(
         &self,
         only: Option<orrery_scenario::Flavor>,
-    ) -> Vec<orrery_analysis::answer::Step> {
+    ) -> Vec<orrery_measure::answer::Step> {
         let problem = registry::harms().find(|one| Some(one.name) == self.repair.as_deref());
         let own = || remedies::of_lesson(&self.name).map(|remedy| remedy.steps(only));
         problem.map(Kind::step_templates).or_else(own).unwrap_or_default()
@@ -138,7 +137,7 @@ impl Lesson {
 
     /// What the commands answer about its snapshots, each with the title of its slide.
     #[must_use]
-    pub fn diagnoses(&self, locale: Locale) -> Vec<(String, orrery_analysis::answer::Answer)> {
+    pub fn diagnoses(&self, locale: Locale) -> Vec<(String, orrery_measure::answer::Answer)> {
         let played = self.walkthrough().ok().and_then(|scenario| {
             let end = scenario.steps.last()?.at;
             Playback::new(scenario, end).ok()

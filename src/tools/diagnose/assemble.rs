@@ -4,8 +4,8 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU32;
 
-use orrery_analysis::answer::Costs;
 use orrery_input::log::{Fault, Field, GROUPS_MAX, Kind, Program, Setting, Signal, client_of};
+use orrery_measure::answer::Costs;
 use orrery_model::base::cast::{u64_of, usize_of};
 use orrery_model::protocol::api::offsets_topic::{OFFSETS_PARTITIONS, partition_for};
 

@@ -2,11 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use orrery_analysis::answer::Urgency;
-use orrery_analysis::registry::Stage;
 use orrery_input::log::{Field, Setting, Settings, Signal, client_of};
 use orrery_input::settings::RefusedValue;
 use orrery_input::tables::OffsetsPartition;
+use orrery_measure::answer::{Stage, Urgency};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::duration;
 use orrery_model::base::messages::{Key, Message};

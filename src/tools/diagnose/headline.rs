@@ -1,7 +1,7 @@
 //! The result in one line.
 
-use orrery_analysis::answer::Answer;
 use orrery_input::log::Timestamp;
+use orrery_measure::answer::Answer;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::duration::seconds;
 use orrery_model::base::json::quoted;

@@ -5,8 +5,8 @@
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 
-use orrery_analysis::answer::{Command, Costs, Target};
 use orrery_analysis::problem::{Problem, Standing};
+use orrery_measure::answer::{Command, Costs, Target};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_scenario::Flavor;

@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use orrery_analysis::answer::{Amount, Cost, Costs, Metric, value};
 use orrery_input::log::{Field, Kind, Partitions, Program, Signal, Timestamp};
+use orrery_measure::answer::{Amount, Cost, Costs, Metric, value};
 use orrery_model::base::cast::{u64_of, usize_of};
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::first_few;

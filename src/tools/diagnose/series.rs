@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use orrery_analysis::answer::{Answer, Target};
 use orrery_analysis::detectors::of_snapshot;
 use orrery_analysis::difference::Compared;
 use orrery_analysis::evidence::{Evidence, Snapshot};
@@ -11,6 +10,7 @@ use orrery_analysis::problem::Problem;
 use orrery_analysis::tables::Analysis;
 use orrery_input::copy::Extras;
 use orrery_input::tables::{NamedText, Tables};
+use orrery_measure::answer::Answer;
 use orrery_model::base::collect::grouped;
 
 use crate::inputs::Inputs;
@@ -50,7 +50,7 @@ pub(crate) fn harms(series: &[(Snapshot<'_>, String)]) -> Vec<Answer> {
     };
     let compare = |[(before, old_path), (after, new_path)]: [&(Snapshot<'_>, String); 2],
                    is_wanted: &dyn Fn(&Problem) -> bool| {
-        let target = Target::new(
+        let target = Extras::target_of(
             &[before.extras, after.extras],
             vec![old_path.clone(), new_path.clone()],
             Vec::new(),

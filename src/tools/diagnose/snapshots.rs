@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use orrery_analysis::answer::{Answer, Target};
 use orrery_analysis::detectors::of_snapshot;
 use orrery_analysis::evidence::Snapshot;
 use orrery_analysis::ignore::Ignore;
@@ -14,6 +13,7 @@ use orrery_analysis::volume::Volume;
 use orrery_analysis::volume::report::{Analysis, Options, Status};
 use orrery_input::copy::Extras;
 use orrery_input::tables::{Location, TableError, Tables};
+use orrery_measure::answer::{Answer, Target};
 use orrery_model::base::cast::usize_of;
 use orrery_model::base::messages::Message;
 
@@ -74,7 +74,7 @@ impl VolumeState {
             volume: Rc::new(volume.clone()),
             extras: extras.clone(),
             answer,
-            target: Target::of(extras),
+            target: extras.target(),
             has_trouble: !matches!(report.verdict.status, Status::Healthy | Status::Incomplete)
                 || volume.gaps().iter().any(|gap| gap.is_damage()),
             is_healthy: report.verdict.status == Status::Healthy,
@@ -162,7 +162,7 @@ impl<'a> Snapshots<'a> {
 
     /// The cluster that the manifests name, unless they differ, and the last volume that has an outage.
     pub fn target(&self, names: &Names<'_>) -> Target {
-        let mut all = vec![Target::of(&self.extras)];
+        let mut all = vec![self.extras.target()];
         all.extend(self.volumes.iter().map(|volume| volume.target.clone()));
         all.retain(|target| target.source.is_some() && !names.redacts);
         all.dedup();

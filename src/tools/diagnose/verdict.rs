@@ -3,8 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_analysis::evidence::coverage::Coverage;
-use orrery_analysis::judge::{Condition, GateStatus, judge};
+use orrery_analysis::judge::{Condition, judge};
 use orrery_input::log::{Program, Signal, Store};
+use orrery_measure::answer::GateStatus;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 

@@ -52,8 +52,8 @@ pub mod keys {
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem;
 
-use orrery_analysis::arguments::ArgumentError;
 use orrery_content::{DrillStatus, LabDrill};
+use orrery_measure::arguments::ArgumentError;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::{Millis, TimerQueue};
 use orrery_model::protocol::event::Event;

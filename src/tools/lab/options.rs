@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use orrery_analysis::arguments::ArgumentError;
+use orrery_measure::arguments::ArgumentError;
 use orrery_model::base::json::Json;
 use orrery_model::base::limits::{BROKERS_MAX, within};
 use orrery_model::base::messages::Message;

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use orrery_analysis::arguments::ArgumentError;
-use orrery_analysis::ownership::Observed;
+use orrery_measure::arguments::ArgumentError;
+use orrery_measure::ownership::Observed;
 use orrery_model::base::json::{Json, quoted};
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;

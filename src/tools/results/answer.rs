@@ -3,9 +3,8 @@
 use std::fmt;
 use std::rc::Rc;
 
-use orrery_analysis::answer::{
-    self as source, Layout, Side, Tone, Worse, sections, then, variables,
-};
+use orrery_measure::answer as source;
+use orrery_measure::answer::{Layout, Side, Tone, Worse, sections, then, variables};
 use orrery_model::base::doc::Doc;
 use orrery_model::base::markdown;
 use orrery_model::base::messages::{Locale, Message};

@@ -3,7 +3,6 @@
 use std::rc::Rc;
 use std::sync::Arc;
 
-use orrery_analysis::answer::{self as source, Target};
 use orrery_analysis::difference::{
     Compared, GroupTrend, Judgement, LeftOut, OffsetChange, OffsetDiff, ProblemReport, Request,
     RestoreFile,
@@ -11,12 +10,15 @@ use orrery_analysis::difference::{
 use orrery_analysis::evidence::Evidence;
 use orrery_analysis::evidence::clock::Clock;
 use orrery_analysis::ignore::{Ignore, Ignored};
-use orrery_analysis::judge::{Gate, GateStatus};
+use orrery_analysis::judge::Gate;
 use orrery_analysis::problem::Standing;
 use orrery_analysis::tables::TrendConditions;
 use orrery_analysis::volume::diff::{DiffGaps, DiffTotals};
 use orrery_analysis::wording::utc_time;
+use orrery_input::copy::Extras;
 use orrery_input::volume::Gap;
+use orrery_measure::answer as source;
+use orrery_measure::answer::GateStatus;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::json;
 use orrery_model::base::list::List;
@@ -277,8 +279,12 @@ fn compare(
             .unless_redacted(options.redact)
             .map_err(Error::of("ignore"))?,
         is_redacted: options.redact,
-        target: Target::new(&[before.extras(), after.extras()], paths, options.ignore.texts())
-            .unless_redacted(options.redact),
+        target: Extras::target_of(
+            &[before.extras(), after.extras()],
+            paths,
+            options.ignore.texts(),
+        )
+        .unless_redacted(options.redact),
         restore_directory: options.restore.clone(),
         ..Request::default()
     };

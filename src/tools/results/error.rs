@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use orrery_analysis::arguments::ArgumentError;
+use orrery_measure::arguments::ArgumentError;
 
 /// An input or an option that cannot be used. Damage in a snapshot is a finding instead.
 #[derive(Clone, Debug)]

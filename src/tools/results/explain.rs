@@ -2,15 +2,17 @@
 
 use std::num::NonZeroU32;
 
-use orrery_analysis::answer::{self as source, Command, Layout, Target, Tone};
 use orrery_analysis::evidence::version;
 use orrery_analysis::guard::Contents;
 use orrery_analysis::problem::{Finding, Problem};
 use orrery_analysis::registry::Severity;
+use orrery_analysis::tables as kafka;
+use orrery_analysis::volume::notes;
 use orrery_analysis::volume::report::Options;
-use orrery_analysis::{explain as kaas, tables as kafka};
 use orrery_input::tables::Tables;
 use orrery_input::volume::Volume;
+use orrery_measure::answer::{Command, Layout, Target, Tone};
+use orrery_measure::{answer as source, explain as kaas};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::doc::{Block, Doc};
 use orrery_model::base::messages::{Locale, Message};
@@ -100,7 +102,7 @@ pub fn explain(
     group: &str,
     options: ExplainOptions,
 ) -> Result<Explanation, Error> {
-    let target = Target::of(snapshot.extras()).unless_redacted(options.redact);
+    let target = snapshot.extras().target().unless_redacted(options.redact);
     Ok(match snapshot.contents() {
         Contents::Volume(volume) => {
             Explanation::Kaas(of_volume(snapshot, volume, group, options, target)?.into())
@@ -125,7 +127,7 @@ pub fn route(
     let analyzed = snapshot.analyzed(volume, options.facts());
     let findings = analyzed.group_findings(volume, group).into_iter().map(|one| one.message);
     let unchecked = analyzed.report.verdict.unchecked.iter().cloned();
-    Ok((view, findings.chain(kaas::notes(volume, group)).chain(unchecked).collect()))
+    Ok((view, findings.chain(notes(volume, group)).chain(unchecked).collect()))
 }
 
 impl ExplainOptions {
@@ -146,7 +148,7 @@ fn of_volume(
     let view = analyzed.view.clone().filter(|_| options.rules.is_kaas());
     let view = view.unwrap_or_else(|| View::new(assignment, &options.rules).into());
     let (mut lookup, mut notes) =
-        (kaas::explain(&view, group, &options.rules), kaas::notes(volume, group));
+        (kaas::explain(&view, group, &options.rules), notes(volume, group));
     let mut findings = analyzed.group_findings(volume, group);
     let mut limits = options.limits.unwrap_or_else(|| analyzed.report.verdict.unchecked.clone());
     let matters = (findings.iter()).any(|one| one.kind.matters() && one.kind.depends_on_version());

@@ -2,18 +2,20 @@
 
 use std::sync::Arc;
 
-use orrery_analysis::answer::Target;
-use orrery_analysis::arguments::ArgumentError;
 use orrery_analysis::evidence::coverage::Coverage;
 use orrery_analysis::guard::Contents;
 use orrery_analysis::ignore::{Ignore, Ignored};
 use orrery_analysis::judge::Gate;
-use orrery_analysis::plan::impact::Impact;
+use orrery_analysis::plan as source;
 use orrery_analysis::plan::{
-    self as source, AnsweredRollout, Change, KafkaPlanner, Order, Unavailable, VariantOutcome,
-    Verdict,
+    AnsweredRollout, KafkaPlanner, Order, Unavailable, VariantOutcome, Verdict,
 };
 use orrery_analysis::redact::Redaction;
+use orrery_input::copy::Extras;
+use orrery_measure::arguments::ArgumentError;
+use orrery_measure::plan as played;
+use orrery_measure::plan::Change;
+use orrery_measure::plan::impact::Impact;
 use orrery_model::base::json;
 use orrery_model::base::messages::Locale;
 use orrery_model::kaas::movement::{Move, MoveReport};
@@ -247,7 +249,9 @@ pub fn plan_with(
         }
     };
     planned.answer = ignore.noted(
-        planned.answer.at(Target::new(&[extras], paths, ignore.texts()).unless_redacted(redact)),
+        planned
+            .answer
+            .at(Extras::target_of(&[extras], paths, ignore.texts()).unless_redacted(redact)),
     );
     inspect(&planned);
     let is_damaged = snapshot
@@ -296,8 +300,8 @@ pub fn plan_with(
     })
 }
 
-impl From<source::PlanStep> for PlanStep {
-    fn from(step: source::PlanStep) -> Self {
+impl From<played::PlanStep> for PlanStep {
+    fn from(step: played::PlanStep) -> Self {
         Self {
             code: step.code,
             action: step.action.text(),
@@ -310,7 +314,7 @@ impl From<source::PlanStep> for PlanStep {
     }
 }
 
-fn loads(all: &[source::Load]) -> Vec<Load> {
+fn loads(all: &[played::Load]) -> Vec<Load> {
     all.iter()
         .map(|own| Load { broker: own.broker.clone(), groups: own.entries + own.hash })
         .collect()

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use orrery_analysis::answer as source;
 use orrery_analysis::judge::Gate;
+use orrery_measure::answer as source;
 use orrery_model::base::doc::Block;
 use orrery_model::base::messages::{Locale, Localize, Message};
 use orrery_session::DesignChange;

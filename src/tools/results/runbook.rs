@@ -1,7 +1,7 @@
 //! An entry of the runbook.
 
-use orrery_analysis::answer::Target;
 use orrery_content as content;
+use orrery_measure::answer::Target;
 use orrery_model::base::messages::Locale;
 use serde::Serialize;
 use ts_rs::TS;

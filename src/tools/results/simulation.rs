@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use orrery_analysis::deployment;
-use orrery_analysis::ownership::impact::RunImpact;
+use orrery_measure::deployment;
+use orrery_measure::ownership::impact::RunImpact;
 use orrery_model::base::messages::Locale;
 use orrery_model::kaas::controller::Decision;
 use orrery_model::protocol::version::Version;

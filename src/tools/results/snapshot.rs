@@ -4,12 +4,12 @@ use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
 use std::sync::Arc;
 
-use orrery_analysis::arguments::assignment_of;
 use orrery_analysis::evidence;
 use orrery_analysis::guard::Contents;
 use orrery_analysis::ignore::Ignore;
 use orrery_analysis::redact::Redaction;
 use orrery_analysis::tables::Explainer;
+use orrery_analysis::volume::assignment_of;
 use orrery_analysis::volume::report::{LazyReport, Options};
 use orrery_input::InputError;
 use orrery_input::copy::Extras;

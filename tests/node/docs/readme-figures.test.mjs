@@ -44,7 +44,7 @@ function vectors() {
   return { all: files.length, passed: sum(passed.map(Number)) };
 }
 
-/** The Rust tests in src/tools/analysis/tests/schedules compute the rows that this reads. */
+/** The Rust tests in src/core/measure/tests/schedules compute the rows that this reads. */
 function schedules() {
   const rows = table(evidence, "| Real consumers beside |");
   const total = (...names) => [0, 1, 2].map((cell) => sum(names.map((name) => row(rows, name)[cell][0])));

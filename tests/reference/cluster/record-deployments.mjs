@@ -10,7 +10,7 @@ import { KAFKA_VERSION, startKafka } from "./kafka.mjs";
 import { Program, pathOf } from "./processes.mjs";
 import { java, keyValues } from "./toolchains.mjs";
 
-// The defaults of src/tools/analysis/deployment.
+// The defaults of src/core/measure/deployment.
 const CONSUMERS = 6;
 const PARTITIONS = 24;
 const DOWNTIME_MS = 10_000;

@@ -3,7 +3,6 @@
 use std::cell::RefCell;
 use std::ops::Range;
 
-use orrery_analysis::answer::Target;
 use orrery_analysis::overview::Overview;
 use orrery_analysis::volume::report::{
     Analysis, GroupReport, LazyReport, Options, Report, ReportAnswer,
@@ -84,7 +83,7 @@ impl Diagnosis {
         let kinds =
             lazy.findings_by_kind(usize::MAX).into_iter().map(|kind| kind.indexes).collect();
         let mut answer = lazy.draft(volume, None).finish();
-        answer.answer.target = Target::of(extras);
+        answer.answer.target = extras.target();
         Ok(Self {
             answer,
             forecast: RecomputeForecast::of(volume, &lazy),

@@ -3,8 +3,8 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-use orrery_analysis::ownership::Observed;
 use orrery_content::{DrillStatus, LabDrill};
+use orrery_measure::ownership::Observed;
 use orrery_session::{Edit, Follower, Session, SessionError};
 use serde::Deserialize;
 

@@ -1,6 +1,5 @@
 //! Apache Kafka's admin tables that the user opened, and their analysis.
 
-use orrery_analysis::answer::Target;
 use orrery_analysis::ignore::Ignore;
 use orrery_analysis::overview::Overview;
 use orrery_analysis::tables::{Analysis, Report};
@@ -72,7 +71,7 @@ impl OpenedTables {
     fn new((tables, extras): (Tables, Extras)) -> Same<Self> {
         let analysis = Analysis::of_copy(&tables, &extras, &mut Ignore::default());
         let mut answer = analysis.draft().finish();
-        answer.answer.target = Target::of(&extras);
+        answer.answer.target = extras.target();
         Same::new(Self {
             answer,
             overview: Same::new(Overview::of_tables(&analysis)),

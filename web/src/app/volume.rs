@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::rc::Rc;
 
-use orrery_analysis::answer::Target;
 use orrery_analysis::volume::report::Options;
 use orrery_analysis::volume::{File, Reader, Volume, may_open};
 use orrery_input::copy::Extras;
+use orrery_measure::answer::Target;
 use orrery_model::protocol::version::Version;
 
 use crate::app::diagnosis::Diagnosis;
@@ -107,7 +107,11 @@ impl OpenedVolume {
 
     /// What commands about this volume are written for.
     pub fn target(&self) -> Target {
-        Target::new(&[&self.extras], Vec::from_iter(self.path().map(str::to_owned)), Vec::new())
+        Extras::target_of(
+            &[&self.extras],
+            Vec::from_iter(self.path().map(str::to_owned)),
+            Vec::new(),
+        )
     }
 
     /// The text of a file by its path below `__cluster`.

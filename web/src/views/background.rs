@@ -3,8 +3,8 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
-use orrery_analysis::plan::Progress;
 use orrery_model::base::error::ModelError;
+use orrery_model::sim::Progress;
 use yew::prelude::*;
 
 use crate::app::messages::{keys, t, tell};

@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 
-use orrery_analysis::answer::{Amount, Answer, Costs, Step, Tone, Urgency};
+use orrery_measure::answer::{Amount, Answer, Costs, Step, Tone, Urgency};
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
 use wasm_bindgen::JsCast;

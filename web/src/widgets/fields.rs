@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use orrery_analysis::answer::{Command, Entered, Fields, Target, Variable};
+use orrery_measure::answer::{Command, Entered, Fields, Target, Variable};
 use yew::prelude::*;
 
 use crate::app::copy::OpenedCopy;

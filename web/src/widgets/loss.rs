@@ -1,6 +1,6 @@
 //! The link from a risk to offsets to the order of events that loses them.
 
-use orrery_analysis::answer::Answer;
+use orrery_measure::answer::Answer;
 use orrery_model::kaas::cluster::Loss;
 use orrery_model::protocol::rules::Rules;
 use orrery_model::protocol::version::Version;

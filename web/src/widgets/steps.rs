@@ -1,6 +1,6 @@
 //! Lays out the steps of a remedy. A condition and a warning stand before the action, and a note and the command after it.
 
-use orrery_analysis::answer::{Command, Entered, Fields, Step, Target, Tone, sections, then};
+use orrery_measure::answer::{Command, Entered, Fields, Step, Target, Tone, sections, then};
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 use yew::prelude::*;

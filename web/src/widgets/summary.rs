@@ -1,6 +1,6 @@
 //! A card of one-line statements, each of which can open into its details.
 
-use orrery_analysis::answer::Tone;
+use orrery_measure::answer::Tone;
 use yew::prelude::*;
 
 use crate::widgets::answer::tone_icon;

@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use orrery_analysis::ownership::{Consumption, Interval, TimerWait};
+use orrery_measure::ownership::{Consumption, Interval, TimerWait};
 use orrery_model::base::duration;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;

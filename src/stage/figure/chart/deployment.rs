@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use orrery_analysis::answer::Metric;
-use orrery_analysis::deployment::{DeploymentComparison, Outcome};
-use orrery_analysis::ownership::Ownership;
+use orrery_measure::answer::Metric;
+use orrery_measure::deployment::{DeploymentComparison, Outcome};
+use orrery_measure::ownership::Ownership;
 use orrery_model::base::messages::Message;
 
 use super::summary::{Measure, stalled};

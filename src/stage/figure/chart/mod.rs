@@ -1,6 +1,6 @@
 //! The ownership chart: who consumed each partition when, and the lag. Several runs share its scales.
 
-use orrery_analysis::answer::Metric;
+use orrery_measure::answer::Metric;
 mod actions;
 mod brackets;
 mod deployment;
@@ -12,7 +12,7 @@ mod summary;
 use std::ops::Range;
 use std::sync::Arc;
 
-use orrery_analysis::ownership::{Consumption, Interval, Lag, Ownership, Row, Workload};
+use orrery_measure::ownership::{Consumption, Interval, Lag, Ownership, Row, Workload};
 use orrery_model::base::messages::{Message, grouped};
 use orrery_model::base::names::shown;
 use orrery_model::base::time::Millis;

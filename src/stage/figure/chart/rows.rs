@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::fmt::Write as _;
 use std::sync::Arc;
 
-use orrery_analysis::ownership::{Consumption, Interval, Row};
+use orrery_measure::ownership::{Consumption, Interval, Row};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;

@@ -1,6 +1,6 @@
 //! The row of the group's state. A rebalance that takes no time is a mark, which opens at the playhead.
 
-use orrery_analysis::ownership::Ownership;
+use orrery_measure::ownership::Ownership;
 use orrery_model::base::time::Millis;
 use orrery_model::protocol::group::GroupState::{self, Dead, Empty, Stable};
 

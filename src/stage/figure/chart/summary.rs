@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use orrery_analysis::answer::Metric;
-use orrery_analysis::ownership::{Backlog, Consumption, Lag, Ownership};
+use orrery_measure::answer::Metric;
+use orrery_measure::ownership::{Backlog, Consumption, Lag, Ownership};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::duration;
 use orrery_model::base::messages::{Key, Message};

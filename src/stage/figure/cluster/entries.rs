@@ -1,6 +1,6 @@
 //! The entries of the three rows, one above each card. In the page, each entry of `assignment.json` is a control.
 
-use orrery_analysis::answer::value;
+use orrery_measure::answer::value;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::assignment::Health;

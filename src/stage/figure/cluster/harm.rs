@@ -1,6 +1,6 @@
 //! What is wrong with a group or a broker: offsets that the run has lost, or a finding about the snapshot.
 
-use orrery_analysis::answer::Tone;
+use orrery_measure::answer::Tone;
 use orrery_model::base::messages::Message;
 
 use super::ClusterState;

@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use orrery_analysis::ownership::{Consumption, Ownership};
+use orrery_measure::ownership::{Consumption, Ownership};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::duration::{self, Clock};
 use orrery_model::base::messages::Message;

@@ -1,6 +1,6 @@
 //! The coordinator: its name, the group's state and generation, and what it waits for.
 
-use orrery_analysis::answer::then;
+use orrery_measure::answer::then;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_model::protocol::api::consumer_group::GroupType;

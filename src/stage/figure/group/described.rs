@@ -2,8 +2,8 @@
 
 use std::cmp::Reverse;
 
-use orrery_analysis::ownership::{Ownership, Workload};
 use orrery_input::tables::{Group, Tables};
+use orrery_measure::ownership::{Ownership, Workload};
 use orrery_model::assignor::Partition;
 use orrery_model::base::collect::grouped;
 use orrery_model::base::messages::Message;
@@ -16,8 +16,7 @@ use orrery_session::view::inspect::Activity;
 
 use super::state::{MEMBER_ROWS_MAX, Member, PARTITION_ROWS_MAX, PartitionState, Source};
 use super::{GroupOptions, GroupState};
-use crate::keys;
-use crate::{Figure, Frame};
+use crate::{Figure, Frame, keys};
 
 /// Draws a group with its described lag. `None` if the tables do not name it.
 #[must_use]

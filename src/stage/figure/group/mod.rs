@@ -14,7 +14,7 @@ mod state;
 
 use std::sync::Arc;
 
-use orrery_analysis::ownership::{Ownership, Workload};
+use orrery_measure::ownership::{Ownership, Workload};
 use orrery_model::base::messages::Key;
 use orrery_model::base::names::natural_key;
 use orrery_model::base::time::Millis;

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use orrery_analysis::ownership::{Consumption, Observed};
+use orrery_measure::ownership::{Consumption, Observed};
 use orrery_model::base::duration;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;

@@ -1,6 +1,6 @@
 //! A row per partition with its owner and its lag, and lines to its consumers.
 
-use orrery_analysis::ownership::{Consumption, Interval};
+use orrery_measure::ownership::{Consumption, Interval};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::duration;
 use orrery_model::base::messages::{Key, Message, grouped};

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use orrery_analysis::ownership::Observed;
+use orrery_measure::ownership::Observed;
 use orrery_model::assignor::Partition;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::natural_key;

@@ -5,8 +5,8 @@ mod takeover;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use orrery_analysis::offset_rows::{in_file, memory_rows};
-use orrery_analysis::ownership::commits;
+use orrery_measure::offset_rows::{in_file, memory_rows};
+use orrery_measure::ownership::commits;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Message, grouped};
 use orrery_model::base::names::shown;

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use orrery_analysis::ownership::PartitionRecords;
+use orrery_measure::ownership::PartitionRecords;
 use orrery_model::base::cast::u64_of;
 
 /// How many earlier records are shown even if the room is short.
@@ -59,7 +59,7 @@ fn singles(offsets: Range<u64>) -> impl Iterator<Item = Range<u64>> {
 
 #[cfg(test)]
 mod tests {
-    use orrery_analysis::ownership::{Read, Records};
+    use orrery_measure::ownership::{Read, Records};
     use proptest::prelude::*;
 
     use super::*;

@@ -3,7 +3,7 @@
 mod cells;
 mod row;
 
-use orrery_analysis::ownership::{Ownership, PartitionRecords, Row};
+use orrery_measure::ownership::{Ownership, PartitionRecords, Row};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;

@@ -3,7 +3,7 @@
 use std::ops::Range;
 use std::sync::Arc;
 
-use orrery_analysis::ownership::{Ownership, PartitionRecords, Read, Row};
+use orrery_measure::ownership::{Ownership, PartitionRecords, Read, Row};
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 use orrery_scenario::walkthrough::Part;

@@ -1,6 +1,6 @@
 //! A table of Verify, for slides and images.
 
-use orrery_analysis::answer::sentence;
+use orrery_measure::answer::sentence;
 use orrery_model::base::messages::Message;
 use orrery_verify::matrix::{Cell, Column, Matrix, Row};
 

@@ -1,6 +1,6 @@
 //! The table of what each repair does to stored offsets, for slides and images.
 
-use orrery_analysis::answer::sentence;
+use orrery_measure::answer::sentence;
 use orrery_model::base::messages::Message;
 use orrery_verify::offsets::situation::{Column, Situation, Table};
 

@@ -1,6 +1,6 @@
 //! An order of events, whole. Time runs down, and each design has a panel with the same lanes.
 
-use orrery_analysis::answer::sentence as full;
+use orrery_measure::answer::sentence as full;
 use orrery_verify::sequence::{Run, Sequence, design_name};
 
 use super::panel::{self, Panel};

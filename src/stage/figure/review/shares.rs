@@ -1,6 +1,6 @@
 //! Each broker's share of the groups as a bar, at each stage and on one scale.
 
-use orrery_analysis::answer::{Tone, sentence};
+use orrery_measure::answer::{Tone, sentence};
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 use orrery_session::review::{Bar, Distribution, Shares};

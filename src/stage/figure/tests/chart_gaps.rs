@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use orrery_analysis::ownership::{Ownership, Workload};
 use orrery_figure::chart::{self, Track};
 use orrery_figure::{Element, Frame, Palette};
+use orrery_measure::ownership::{Ownership, Workload};
 use orrery_model::base::messages::{Locale, grouped};
 use orrery_scenario::{self as scenario, Scenario};
 use orrery_session::Session;

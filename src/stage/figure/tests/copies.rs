@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
-use orrery_analysis::answer::Urgency;
 use orrery_analysis::difference::overview::{Copies, Given, Overview, Pair};
 use orrery_figure::{Figure, Frame, copies};
 use orrery_input::tables::Tables;
 use orrery_input::volume::{File, Volume};
+use orrery_measure::answer::Urgency;
 use orrery_model::base::messages::Locale;
 use orrery_testing::random::{Random, every_seed};
 use serde_json::{Value, json};

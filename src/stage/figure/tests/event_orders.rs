@@ -4,8 +4,8 @@
 
 use std::collections::BTreeMap;
 
-use orrery_analysis::answer::value;
 use orrery_figure::{Figure, Frame, review};
+use orrery_measure::answer::value;
 use orrery_model::base::messages::Locale;
 use orrery_model::protocol::design::proposed_variants;
 use orrery_model::protocol::rules::{Rules, faulty_variants};

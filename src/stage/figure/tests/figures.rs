@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use orrery_analysis::deployment::{compare, parse_deployment};
 use orrery_figure::cluster::{self, ClusterOptions, ClusterState, needless_moves};
 use orrery_figure::{self as figure, Element, Figure, Frame, Options, Palette};
+use orrery_measure::deployment::{compare, parse_deployment};
 use orrery_model::base::messages::Locale;
 use orrery_model::client::Command;
 use orrery_scenario as scenario;

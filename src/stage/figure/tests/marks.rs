@@ -1,9 +1,9 @@
 //! A group has one mark at a time, on the card that the mark is about.
 
-use orrery_analysis::answer::Tone;
 use orrery_analysis::overview::Diagnosed;
 use orrery_figure::cluster::{self, ClusterOptions, ClusterState, Density};
 use orrery_figure::{Figure, Frame, Subject};
+use orrery_measure::answer::Tone;
 use orrery_model::base::messages::Locale;
 use orrery_session::PhaseKind;
 use orrery_testing::Tally;

@@ -1,10 +1,10 @@
 //! The placement chart of rolling restarts, previews, plans and large clusters.
 
-use orrery_analysis::answer::Metric;
 use orrery_analysis::plan::{self, PlanOptions, PlanStart};
 use orrery_figure::placement::{self, Track};
-
 use orrery_figure::{Figure, Frame};
+use orrery_measure::answer::Metric;
+use orrery_measure::plan::{AllKeyword, BrokerSelection, Change, Plan, ShutdownMode};
 use orrery_model::base::duration;
 use orrery_model::base::messages::Locale;
 
@@ -12,7 +12,6 @@ use crate::charts::{attribute, chart_of, drawn};
 use crate::drawing::Drawing;
 use crate::figures::{assert_says, count};
 use crate::lettering::{collisions, lines};
-
 use crate::support::*;
 
 const FRAME: Frame = Frame { width: 1240, height: 290, locale: Locale::English };
@@ -26,10 +25,10 @@ fn peaks(chart: &Figure) -> Vec<usize> {
     chart.parts.iter().flat_map(crate::charts::peaks).collect()
 }
 
-fn planned(session: &Session, change: plan::Change) -> (plan::Plan, Figure) {
+fn planned(session: &Session, change: Change) -> (Plan, Figure) {
     let start = PlanStart::of_simulation(session.primary().simulation()).unwrap();
     let plan = plan::plan(&start, &[change], &PlanOptions::default()).unwrap().plan;
-    let figure = orrery_figure::plan::draw_from(FRAME, &plan, &start.draining());
+    let figure = orrery_figure::plan::draw_from(FRAME, &plan, &start.cluster.draining());
     assert_eq!(collisions(&Drawing::of(&figure)), [""; 0]);
     (plan, figure)
 }
@@ -38,9 +37,9 @@ fn planned(session: &Session, change: plan::Change) -> (plan::Plan, Figure) {
 fn a_rolling_restart_is_one_edit_with_the_moves_and_peaks_of_its_plan() {
     let before = cluster(7, 40, NewGroups::Consumers(1));
     let session = after(&before, [Edit::RollingRestart]);
-    let restart = plan::Change::Restart {
-        restart: plan::BrokerSelection::All(plan::AllKeyword::All),
-        how: plan::ShutdownMode::Crash,
+    let restart = Change::Restart {
+        restart: BrokerSelection::All(AllKeyword::All),
+        how: ShutdownMode::Crash,
         batch: 1.try_into().unwrap(),
     };
     let (plan, figure) = planned(&before, restart);
@@ -117,9 +116,9 @@ fn a_plan_draws_a_draining_broker_as_down_only_once_it_stops() {
     let running = cluster(3, 9, NewGroups::Inactive);
     let draining = after(&running, [Edit::Drain("kaas-2".into())]);
     for (before, change, label, expected) in [
-        (&running, plan::Change::Drain { drain: "kaas-2".into() }, "kaas-2 drains", [1, 0]),
-        (&draining, plan::Change::Add { add: "kaas-3".into() }, "kaas-3 is added", [1, 0]),
-        (&draining, plan::Change::Down { down: "kaas-2".into() }, "kaas-2 stops", [1, 1]),
+        (&running, Change::Drain { drain: "kaas-2".into() }, "kaas-2 drains", [1, 0]),
+        (&draining, Change::Add { add: "kaas-3".into() }, "kaas-3 is added", [1, 0]),
+        (&draining, Change::Down { down: "kaas-2".into() }, "kaas-2 stops", [1, 1]),
     ] {
         let (_, figure) = planned(before, change);
         assert_eq!(["draining", "down"].map(|class| count(&figure, class)), expected, "{label}");
@@ -130,7 +129,7 @@ fn a_plan_draws_a_draining_broker_as_down_only_once_it_stops() {
 #[test]
 fn the_brokers_that_change_are_never_left_out() {
     let before = cluster(40, 400, NewGroups::Inactive);
-    let (_, figure) = planned(&before, plan::Change::Down { down: "kaas-37".into() });
+    let (_, figure) = planned(&before, Change::Down { down: "kaas-37".into() });
     assert_says(&figure, &["kaas-0", "kaas-37", "kaas-39"]);
     let chart = drawn(&after(&before, [kill("kaas-37")]), Frame { height: 114, ..FRAME });
     assert_says(&chart, &["kaas-37", "37 others"]);
@@ -183,9 +182,9 @@ fn a_move_without_simulated_consumers_is_not_called_harmless() {
 #[test]
 fn a_plan_names_every_step_in_order_at_any_width() {
     for (brokers, batch) in [(3, 1), (3, 3), (5, 1), (12, 1), (12, 6), (40, 1)] {
-        let restart = plan::Change::Restart {
-            restart: plan::BrokerSelection::All(plan::AllKeyword::All),
-            how: plan::ShutdownMode::Crash,
+        let restart = Change::Restart {
+            restart: BrokerSelection::All(AllKeyword::All),
+            how: ShutdownMode::Crash,
             batch: batch.try_into().unwrap(),
         };
         let (plan, _) = planned(&cluster(brokers, 9, NewGroups::Inactive), restart);

@@ -1,9 +1,9 @@
 //! A slide's figure is scaled as a whole, and never stretched.
 
-use orrery_analysis::ownership::Ownership;
 use orrery_figure::records::{self, RecordOptions};
 use orrery_figure::walkthrough::ShownStep;
 use orrery_figure::{Frame, Subject};
+use orrery_measure::ownership::Ownership;
 use orrery_model::base::messages::Locale;
 
 use crate::drawing::Drawing;

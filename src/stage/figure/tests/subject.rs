@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use orrery_analysis::answer::Metric;
 use orrery_figure::cluster::{self, ClusterOptions, ClusterState, Density};
 use orrery_figure::placement::{self, Track};
 use orrery_figure::{Frame, Subject};
+use orrery_measure::answer::Metric;
 use orrery_model::base::messages::Locale;
 use orrery_session::{PhaseKind, told_time};
 use orrery_testing::random::{Random, every_seed};

@@ -4,7 +4,7 @@
 
 use std::sync::Arc;
 
-use orrery_analysis::ownership::{Consumption, Workload};
+use orrery_measure::ownership::{Consumption, Workload};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::duration;
 use orrery_model::base::messages::{Locale, Message, grouped};
@@ -19,8 +19,7 @@ use orrery_session::view::inspect::{self, Activity};
 use super::picture::Placeholder;
 use super::{ShownRun, ShownStep};
 use crate::cluster::needless_moves;
-use crate::keys;
-use crate::{offsets, records};
+use crate::{keys, offsets, records};
 
 const NAMES_MAX: usize = 4;
 /// A brace that starts no placeholder, because an invisible word joiner follows it.

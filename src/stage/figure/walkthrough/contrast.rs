@@ -1,10 +1,9 @@
 //! What a slide says about two runs that differ in their rules or actions.
 
-use orrery_analysis::answer::sentence;
+use orrery_measure::answer::sentence;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
-use orrery_model::protocol::design::DesignRule;
-use orrery_model::protocol::design::all_rules;
+use orrery_model::protocol::design::{DesignRule, all_rules};
 use orrery_scenario::walkthrough::FigureKind;
 use orrery_session::{Caption, Contrast, Session};
 

@@ -1,6 +1,6 @@
 //! The costs of a step's runs up to its time, as a table with a column per run.
 
-use orrery_analysis::answer::{Amount, Metric, Tone};
+use orrery_measure::answer::{Amount, Metric, Tone};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Locale, Message};
 use orrery_model::base::names::shown;

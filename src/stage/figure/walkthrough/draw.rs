@@ -1,6 +1,6 @@
 //! Lays out a step's figures, one above the other.
 
-use orrery_analysis::ownership::Workload;
+use orrery_measure::ownership::Workload;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 use orrery_model::base::time::Millis;

@@ -2,7 +2,7 @@
 
 use std::io::Write as _;
 
-use orrery_analysis::answer::Layout;
+use orrery_measure::answer::Layout;
 use orrery_model::base::doc::Block;
 use orrery_model::base::markdown;
 use orrery_model::base::messages::{Locale, Message};
@@ -13,8 +13,7 @@ use orrery_session::{Job, Session};
 use super::caption::readable;
 use super::code::unmarked;
 use super::{ShownStep, code_blocks, show_all};
-use crate::keys;
-use crate::{Frame, Palette, Sheet};
+use crate::{Frame, Palette, Sheet, keys};
 
 /// The document's file.
 pub const DOCUMENT: &str = "walkthrough.md";

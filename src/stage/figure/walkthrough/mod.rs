@@ -28,8 +28,8 @@ mod slides;
 use std::collections::BTreeSet;
 use std::sync::{Arc, OnceLock};
 
-use orrery_analysis::answer::Answer;
-use orrery_analysis::ownership::Ownership;
+use orrery_measure::answer::Answer;
+use orrery_measure::ownership::Ownership;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Locale, Message};
 use orrery_model::base::names::shown;

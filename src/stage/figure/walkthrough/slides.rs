@@ -1,6 +1,6 @@
 //! Makes the slides of a history: the setup, one for each action, and the conclusion. Phases get theirs on request.
 
-use orrery_analysis::answer::{Answer, sentence, value};
+use orrery_measure::answer::{Answer, sentence, value};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Locale, Message};
 use orrery_model::base::names;

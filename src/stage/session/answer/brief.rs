@@ -3,7 +3,7 @@
 
 use std::cmp::Ordering;
 
-use orrery_analysis::answer::{Amount, Answer, Costs, Metric, Tone};
+use orrery_measure::answer::{Amount, Answer, Costs, Metric, Tone};
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::shown;
 

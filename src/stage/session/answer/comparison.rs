@@ -1,7 +1,7 @@
 //! In which system consumers fare worse, and why.
 
-use orrery_analysis::answer::{Answer, Costs, Metric, Side, Tone, Worse, sentence, then, value};
-use orrery_analysis::experiment::{Column, Table, rest};
+use orrery_measure::answer::{Answer, Costs, Metric, Side, Tone, Worse, sentence, then, value};
+use orrery_measure::experiment::{Column, Table, rest};
 use orrery_model::base::duration::{self, seconds};
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;

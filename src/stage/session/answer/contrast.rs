@@ -1,7 +1,7 @@
 //! How a run differs from another one in the same system.
 
-use orrery_analysis::answer::{Amount, Answer, Metric, Tone, Worse};
-use orrery_analysis::experiment::{Column, Measured, Table, Unit};
+use orrery_measure::answer::{Amount, Answer, Metric, Tone, Worse};
+use orrery_measure::experiment::{Column, Measured, Table, Unit};
 use orrery_model::base::messages::Message;
 use orrery_model::protocol::design::DesignRule;
 use orrery_scenario::variant_name;

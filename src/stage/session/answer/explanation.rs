@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use orrery_analysis::answer::then;
+use orrery_measure::answer::then;
 use orrery_model::assignor::Assignor;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::duration;

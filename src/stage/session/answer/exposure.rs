@@ -7,7 +7,8 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::Arc;
 
-use orrery_analysis::plan::{Exposure, PlanStart, exposed_by_restart};
+use orrery_measure::plan::Start;
+use orrery_measure::plan::exposure::{Exposure, exposed_by_restart};
 use orrery_model::base::time::Millis;
 use orrery_model::kaas::cluster::{ASSIGNMENT, Caches, Committer, Loss};
 use orrery_model::protocol::event::{Event, EventKind};
@@ -127,7 +128,7 @@ fn planned_groups(
     if (before.system().kaas()).is_ok_and(|kaas| kaas.has_stale_offsets()) {
         exposure.caches = Caches::Unknown;
     }
-    let start = PlanStart::of_simulation(before);
+    let start = Start::of_simulation(before);
     let planned = start
         .and_then(|start| exposed_by_restart(&start, restarted, session.design(), exposure).ok());
     // Without a plan, no group is known to be safe.

@@ -1,6 +1,6 @@
 //! What the page adds to an answer for the group that it follows.
 
-use orrery_analysis::answer::{Amount, Answer, Metric, value};
+use orrery_measure::answer::{Amount, Answer, Metric, value};
 use orrery_model::base::cast::u64_of;
 
 use super::run_summary::RunSummary;

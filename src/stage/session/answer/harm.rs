@@ -3,9 +3,9 @@
 use std::ops::Deref;
 use std::sync::Arc;
 
-use orrery_analysis::answer::{Amount, Metric, Tone};
-use orrery_analysis::experiment::{Measured, Trace, Weight};
-use orrery_analysis::ownership::disruption::Disruption;
+use orrery_measure::answer::{Amount, Metric, Tone};
+use orrery_measure::experiment::{Measured, Trace, Weight};
+use orrery_measure::ownership::disruption::Disruption;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::time::Millis;

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use orrery_analysis::answer::{Answer, Operation, Procedure, steps_of};
+use orrery_measure::answer::{Answer, Step};
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::{first_few, shown};
@@ -118,10 +118,6 @@ pub(super) fn risk(key: Key, exposed: &BTreeMap<Arc<str>, Loss>, design: Rules) 
         .with("version", design.version.as_str())
 }
 
-// The settings that avoid a harm.
-const SWITCH_ON: Procedure = &[Operation::Say(keys::OUTCOME_SWITCH_ON)];
-const READ_FROM_START: Procedure = &[Operation::Say(keys::OUTCOME_READ_FROM_START)];
-
 /// Adds `limits` to an answer, and then the limits and the remedies of the harms in `runs`.
 pub(super) fn qualify(
     answer: &mut Answer,
@@ -131,10 +127,10 @@ pub(super) fn qualify(
     let mut remedies = Vec::new();
     for (harms, _) in runs {
         if harms.switched_off.is_some() {
-            push_new(&mut remedies, SWITCH_ON);
+            push_new(&mut remedies, keys::OUTCOME_SWITCH_ON);
         }
         if harms.misses_new_partitions() {
-            push_new(&mut remedies, READ_FROM_START);
+            push_new(&mut remedies, keys::OUTCOME_READ_FROM_START);
         }
     }
     let mut lacks_rates = false;
@@ -150,7 +146,7 @@ pub(super) fn qualify(
         }
         lacks_rates |= disruption.has_uncounted_records;
     }
-    answer.steps.extend(remedies.into_iter().flat_map(steps_of));
+    answer.steps.extend(remedies.into_iter().map(Step::new));
     answer.limits.extend(limits.into_iter().map(Limit::message));
     if lacks_rates {
         answer.notes.push(keys::OUTCOME_NO_RATES.into());

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::Arc;
 
-use orrery_analysis::experiment::{Coordination, Metric, Trace};
+use orrery_measure::experiment::{Coordination, Metric, Trace};
 use orrery_model::client::State;
 use orrery_model::kaas::cluster::Committer;
 

@@ -29,7 +29,7 @@ mod words;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use orrery_analysis::answer::{Answer, Tone};
+use orrery_measure::answer::{Answer, Tone};
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::cluster::Loss;
 use orrery_model::protocol::rules::Rules;

@@ -1,6 +1,6 @@
 //! Tells the events of a run in sentences, for a reader who has no figure beside them.
 
-use orrery_analysis::answer::sentence;
+use orrery_measure::answer::sentence;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 use orrery_model::base::time::Millis;

@@ -2,10 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use orrery_analysis::answer::{Answer, Tone, Worse};
-use orrery_analysis::judge::GateStatus;
-use orrery_analysis::wording::counted;
 use orrery_input::volume::Gap;
+use orrery_measure::answer::{Answer, GateStatus, Tone, Worse, counted};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::time::Millis;

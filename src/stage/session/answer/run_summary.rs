@@ -4,9 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::sync::Arc;
 
-use orrery_analysis::answer::{Answer, Costs, Metric, Operation, Step, steps_of};
-use orrery_analysis::experiment::Trace;
-use orrery_analysis::wording::counted;
+use orrery_measure::answer::{Answer, Costs, Metric, Step, counted};
+use orrery_measure::experiment::Trace;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 use orrery_model::base::time::Millis;
@@ -22,8 +21,7 @@ use super::limit::{Limit, NAMES_MAX, qualify};
 use super::measures::busiest;
 use super::scope::{Extent, Scope};
 use super::words::{count, sentences, time, title};
-use crate::effects::early_commits;
-use crate::effects::offsets_overwritten;
+use crate::effects::{early_commits, offsets_overwritten};
 use crate::{ActionKind, Outcome, Run, Session, keys};
 
 #[derive(Clone)]
@@ -201,7 +199,7 @@ impl RunSummary {
             && self.harms.switched_off.is_none()
             && scene.unavailable().any(|group| group.pinned);
         match is_stuck && has_alternative {
-            true => steps_of(&[Operation::Say(keys::OUTCOME_MOVE_PIN)]),
+            true => vec![Step::new(keys::OUTCOME_MOVE_PIN)],
             false => Vec::new(),
         }
     }

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use orrery_analysis::answer::{Amount, then, value};
+use orrery_measure::answer::{Amount, then, value};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::duration;
 use orrery_model::base::messages::{Key, Message};

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use orrery_analysis::ownership::TimerWait;
+use orrery_measure::ownership::TimerWait;
 use orrery_model::protocol::Timer;
 use orrery_model::protocol::api::ApiKey;
 use orrery_model::protocol::api::consumer_group::MemberState;

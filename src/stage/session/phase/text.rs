@@ -1,6 +1,6 @@
 //! The name and the explanation of each phase.
 
-use orrery_analysis::wording::counted;
+use orrery_measure::answer::counted;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::shown;

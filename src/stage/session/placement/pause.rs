@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::sync::Arc;
 
-use orrery_analysis::ownership::{Ownership, Row};
+use orrery_measure::ownership::{Ownership, Row};
 use orrery_model::base::time::Millis;
 
 use super::{InterruptedTime, Interruption, Placement};

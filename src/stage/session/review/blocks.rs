@@ -1,6 +1,6 @@
 //! Lays a comparison out, for the command and for Markdown.
 
-use orrery_analysis::answer::Layout;
+use orrery_measure::answer::Layout;
 use orrery_model::base::doc::{Block, Style, apart};
 use orrery_model::base::messages::{Locale, Message};
 use orrery_model::base::names::shown;

@@ -2,7 +2,7 @@
 
 use std::cmp::Ordering;
 
-use orrery_analysis::experiment::Weight;
+use orrery_measure::experiment::Weight;
 use orrery_model::protocol::design::CommitCheck;
 use orrery_verify::offsets::situation::{Column, Situation};
 use serde::Serialize;

@@ -3,7 +3,7 @@
 use std::num::NonZeroU32;
 use std::sync::Arc;
 
-use orrery_analysis::plan::{self, AllKeyword, BrokerSelection, ShutdownMode};
+use orrery_measure::plan::{self, AllKeyword, BrokerSelection, ShutdownMode};
 use orrery_model::base::json::Json;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;

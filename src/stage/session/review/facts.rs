@@ -1,6 +1,6 @@
 //! Compares the results of a design with those of kaas.
 
-use orrery_analysis::experiment::Measured;
+use orrery_measure::experiment::Measured;
 use orrery_verify::explore::Verdict;
 use orrery_verify::offsets::situation::{Column, Situation, Table};
 use serde::Serialize;

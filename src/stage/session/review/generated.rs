@@ -3,10 +3,9 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use orrery_analysis::experiment::{Coordination, Trace};
-use orrery_analysis::plan::{
-    Exposure, GroupFacts, LastUse, Load, PlanStart, StepRisk, exposed_by_restart, steps_with_risk,
-};
+use orrery_measure::experiment::{Coordination, Trace};
+use orrery_measure::plan::exposure::{Exposure, StepRisk, exposed_by_restart, steps_with_risk};
+use orrery_measure::plan::{GroupFacts, LastUse, Load, Start};
 use orrery_model::base::cast::usize_of;
 use orrery_model::base::error::ModelError;
 use orrery_model::kaas::assignment::Assignment;
@@ -24,13 +23,10 @@ pub(super) fn generated_ids() -> impl Iterator<Item = Arc<str>> {
 }
 
 /// The brokers of an assignment with the generated groups, which have members and no pins yet.
-pub(super) fn generated_cluster(assignment: &Assignment) -> PlanStart {
+pub(super) fn generated_cluster(assignment: &Assignment) -> Start {
     let unpinned = Assignment { consumer_groups: Vec::new(), ..assignment.clone() };
     let active = GroupFacts { partitions: 0, last_use: LastUse::Current };
-    PlanStart {
-        groups: generated_ids().map(|id| (id, active)).collect(),
-        ..PlanStart::new(unpinned, [])
-    }
+    Start { groups: generated_ids().map(|id| (id, active)).collect(), ..Start::new(unpinned, []) }
 }
 
 /// The metrics that depend on where groups are placed.
@@ -44,7 +40,7 @@ const OF_PLACEMENT: [Metric; 6] = [
 ];
 
 pub(super) fn measure(
-    cluster: &PlanStart,
+    cluster: &Start,
     script: &Script,
     design: Rules,
 ) -> Result<Measures, ModelError> {

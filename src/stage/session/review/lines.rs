@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use orrery_analysis::answer::{Tone, sentence, then};
+use orrery_measure::answer::{Tone, sentence, then};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Key, Message};
 use orrery_verify::search::fault;

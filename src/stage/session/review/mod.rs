@@ -19,8 +19,8 @@ mod words;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use orrery_analysis::experiment::{Measured, Trace};
-use orrery_analysis::plan::PlanStart;
+use orrery_measure::experiment::{Measured, Trace};
+use orrery_measure::plan::Start;
 use orrery_model::base::cast::usize_of;
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::cluster::ASSIGNMENT;
@@ -44,7 +44,7 @@ pub use self::picture::Picture;
 pub use self::shares::{Bar, Distribution, Population, Shares};
 pub use self::verdict::Difference;
 pub use self::words::{Comparison, EventRows, GuaranteeRow, Row, Value};
-pub use orrery_analysis::experiment::Metric;
+pub use orrery_measure::experiment::Metric;
 
 /// The costs of each event, the worst kind first.
 const METRICS: [Metric; 13] = [
@@ -92,7 +92,7 @@ struct Stage {
     /// An event that cannot happen on this cluster has the reason instead.
     scripts: BTreeMap<Event, Result<Script, Message>>,
     /// `None` for a cluster whose own groups decide.
-    generated: Option<PlanStart>,
+    generated: Option<Start>,
 }
 
 /// One design on the cluster.

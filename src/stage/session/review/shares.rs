@@ -3,8 +3,9 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use orrery_analysis::answer::{Amount, Tone};
-use orrery_analysis::plan::{Exposure, Load, PlanStart, PlanStep, steps_with_risk};
+use orrery_measure::answer::{Amount, Tone};
+use orrery_measure::plan::exposure::{Exposure, steps_with_risk};
+use orrery_measure::plan::{Load, PlanStep, Start};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
@@ -129,8 +130,7 @@ impl Review {
         let mut designs = vec![self.design().released(), self.design()];
         designs.dedup();
         let play = |design: &TimedDesign| {
-            let own =
-                || PlanStart::of_simulation(self.trial(*design)?.cluster.primary().simulation());
+            let own = || Start::of_simulation(self.trial(*design)?.cluster.primary().simulation());
             let scripts = Event::ALL.into_iter().filter(|event| *event != Event::Crash);
             let scripts = scripts.filter_map(|event| self.script(event));
             Some(Played::of(&generated.cloned().or_else(own)?, scripts, design.design))
@@ -187,11 +187,7 @@ impl Review {
 
 impl Played {
     /// An event that cannot happen has no steps.
-    fn of<'s>(
-        cluster: &PlanStart,
-        scripts: impl Iterator<Item = &'s Script>,
-        design: Rules,
-    ) -> Self {
+    fn of<'s>(cluster: &Start, scripts: impl Iterator<Item = &'s Script>, design: Rules) -> Self {
         let play = |script: &Script| {
             let steps =
                 steps_with_risk(cluster, &script.planned().0, design, Exposure::OF_SNAPSHOT);

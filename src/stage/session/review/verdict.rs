@@ -1,8 +1,8 @@
 //! The differences of a design in words, and the answer and the gate that follow from them.
 
-use orrery_analysis::answer::{Answer, Tone, sentence};
 use orrery_analysis::evidence::coverage::Coverage;
 use orrery_analysis::judge::Gate;
+use orrery_measure::answer::{Answer, Tone, sentence};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_model::protocol::design::OffsetsLoad;
@@ -171,7 +171,7 @@ impl Comparison {
     /// A known cost that no comparison shows, which belongs beside the conclusion.
     #[must_use]
     pub fn reason(&self) -> Option<Message> {
-        self.sentences(Side::Unknown).reduce(orrery_analysis::answer::then)
+        self.sentences(Side::Unknown).reduce(orrery_measure::answer::then)
     }
 
     /// What a picture that leaves the page must say about the design.

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use orrery_analysis::answer::{Amount, Tone};
+use orrery_measure::answer::{Amount, Tone};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::protocol::design::{CommitCheck, Fallback};

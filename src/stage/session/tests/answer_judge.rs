@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use orrery_analysis::answer::Metric;
+use orrery_measure::answer::Metric;
 use orrery_model::client;
 use orrery_model::protocol::version::Version;
 use orrery_model::sim::Simulation;

@@ -1,7 +1,7 @@
 //! The answers for runs and for comparisons of both systems.
 
-use orrery_analysis::answer::{Answer, Metric};
-use orrery_analysis::ownership::impact::RunImpact;
+use orrery_measure::answer::{Answer, Metric};
+use orrery_measure::ownership::impact::RunImpact;
 use orrery_model::base::limits::within;
 use orrery_model::base::messages::{Message, grouped};
 use orrery_model::protocol::Timer;

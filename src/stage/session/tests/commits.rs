@@ -1,6 +1,6 @@
 //! The figures' commits, positions and lag are those of the simulation.
 
-use orrery_analysis::ownership::{Ownership, Records, Workload};
+use orrery_measure::ownership::{Ownership, Records, Workload};
 use orrery_model::protocol::event::EventKind;
 use orrery_session::view::inspect;
 

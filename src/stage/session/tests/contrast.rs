@@ -1,6 +1,6 @@
 //! A comparison states its difference.
 
-use orrery_analysis::answer::{Answer, Metric, Tone, Worse, value};
+use orrery_measure::answer::{Answer, Metric, Tone, Worse, value};
 use orrery_model::base::messages::Locale;
 use orrery_model::protocol::rules::faulty_variants;
 use orrery_session::Variation;

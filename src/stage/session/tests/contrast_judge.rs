@@ -1,7 +1,7 @@
 //! The headline of a comparison agrees with both simulations, under every faulty rule.
 
-use orrery_analysis::answer::value;
-use orrery_analysis::ownership::{Ownership, Workload};
+use orrery_measure::answer::value;
+use orrery_measure::ownership::{Ownership, Workload};
 use orrery_model::client::State;
 use orrery_model::protocol::event::EventKind;
 use orrery_model::protocol::rules::faulty_variants;

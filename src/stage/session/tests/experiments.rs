@@ -1,6 +1,6 @@
 //! Every comparison starts at rest, ends when its variant has settled, and calls the same thing the same.
 
-use orrery_analysis::answer::{Answer, Metric, Worse, value};
+use orrery_measure::answer::{Answer, Metric, Worse, value};
 use orrery_model::sim::complete;
 use orrery_session::review::{Event, Review, Trend};
 use orrery_session::{Job, TimedDesign, Variation};
@@ -210,7 +210,7 @@ fn a_group_in_the_middle_of_a_move_has_committed() {
     let moving = Vec::from_iter(
         states
             .filter(|state| state.now() > first)
-            .map(|state| orrery_analysis::experiment::rest::has_committed(&state)),
+            .map(|state| orrery_measure::experiment::rest::has_committed(&state)),
     );
     assert!(!moving.is_empty() && !moving.contains(&false), "{moving:?}");
 }

@@ -5,7 +5,7 @@ use std::fs::File;
 use std::io::{Read, read_to_string};
 
 use flate2::read::GzDecoder;
-use orrery_analysis::answer::Metric;
+use orrery_measure::answer::Metric;
 use orrery_testing::{read, tests};
 use serde_json::{Value, json};
 

@@ -1,6 +1,6 @@
 //! The phases of every kind of action in both systems.
 
-use orrery_analysis::ownership::Ownership;
+use orrery_measure::ownership::Ownership;
 use orrery_session::{Phase, PhaseKind};
 use orrery_testing::Tally;
 

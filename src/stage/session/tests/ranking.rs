@@ -1,6 +1,6 @@
 //! The comparison of one group's protocols over several timer phases.
 
-use orrery_analysis::answer::Answer;
+use orrery_measure::answer::Answer;
 use orrery_model::client::Settings;
 use orrery_model::sim::complete;
 use orrery_session::{Job, default_settings};

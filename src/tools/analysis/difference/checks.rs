@@ -1,6 +1,7 @@
 //! Checks the conditions `lost`, `reset`, `stalled` and `slow`. None passes for lack of data.
 
 use orrery_input::tables::Tables;
+use orrery_measure::answer::GateStatus;
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::{Key, Message};
 
@@ -15,7 +16,7 @@ use crate::evidence::changes::trend::{Case, GroupLag, Trend};
 use crate::evidence::changes::volumes::LazyDiff;
 use crate::evidence::coverage::Coverage;
 use crate::ignore::{Ignore, Subject};
-use crate::judge::{Condition, GateStatus, judge};
+use crate::judge::{Condition, judge};
 use crate::keys;
 use crate::problem::{Problem, Standing};
 use crate::registry::{self, Kind};

@@ -1,14 +1,14 @@
 //! The result of all conditions of a comparison.
 
 use orrery_input::copy::Extras;
+use orrery_measure::answer::{GateStatus, Urgency};
 
 use super::checks::Checked;
 use super::conditions::TrendConditions;
-use crate::answer::Urgency;
 use crate::detectors::changes::{ProblemReport, Regressions};
 use crate::evidence::coverage::Coverage;
 use crate::ignore::Subject;
-use crate::judge::{Condition, Gate, GateStatus, judge};
+use crate::judge::{Condition, Gate, judge};
 use crate::keys;
 use crate::problem::{Problem, Standing};
 

@@ -15,10 +15,10 @@ mod volumes;
 
 use std::collections::BTreeSet;
 
+use orrery_measure::answer::{Answer, Target};
 use orrery_model::base::messages::Message;
 
 use self::conditions::TrendConditions;
-use crate::answer::{Answer, Target};
 use crate::detectors::changes::Regressions;
 use crate::evidence::{Contents, Evidence};
 use crate::ignore::Ignore;

@@ -7,12 +7,12 @@ use std::sync::Arc;
 
 use orrery_input::tables::{Group, Tables, UNNAMED_GROUP};
 use orrery_input::volume::{RunningVersion, Volume};
+use orrery_measure::answer::{SECRET_LINES, Shell, Target, Variable, exec_function, word};
 use orrery_model::base::hash::fnv1a_32;
 use orrery_model::base::messages::Locale;
 use serde::Serialize;
 
 use super::{Judgement, OffsetHistory};
-use crate::answer::{SECRET_LINES, Shell, Target, Variable, exec_function, word};
 use crate::detectors::changes::{Inputs, Regressions};
 use crate::evidence::changes::offsets::{OffsetChange, OffsetDiff};
 use crate::evidence::changes::topics::{LostTopics, deleted_in_kaas};

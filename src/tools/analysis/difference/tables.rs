@@ -2,12 +2,12 @@
 
 use orrery_input::copy::Extras;
 use orrery_input::tables::Tables;
+use orrery_measure::answer::Answer;
 use orrery_model::base::messages::Message;
 
 use super::advice::harms::Incident;
 use super::checks::Checked;
 use super::{Judgement, OffsetDiff, OffsetHistory, Request, Restore, advice};
-use crate::answer::Answer;
 use crate::detectors::changes::{Consumption, Inputs, Regressions, TableFacts};
 use crate::detectors::kafka::{Input, replication};
 use crate::evidence::changes::tables::TableChanges;

@@ -3,12 +3,12 @@
 use std::rc::Rc;
 
 use orrery_input::volume::Volume;
+use orrery_measure::answer::Answer;
 use orrery_model::base::time::WallTime;
 
 use super::advice::harms::Incident;
 use super::checks::Checked;
 use super::{Judgement, OffsetDiff, OffsetHistory, Request, Restore, advice};
-use crate::answer::Answer;
 use crate::detectors::changes::{Inputs, Regressions, Wording};
 use crate::evidence::Evidence;
 use crate::evidence::changes::reading::unread_files;

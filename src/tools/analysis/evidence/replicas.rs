@@ -11,7 +11,7 @@ use orrery_input::tables::{Offset, OffsetsPartition, OffsetsTopic, ReplicaRoles,
 use orrery_model::base::cast::u32_of;
 use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
 
-use crate::answer::Throttle;
+use crate::remedy::Throttle;
 
 /// Each throttle is removed by a step of its own.
 const THROTTLES_MAX: usize = 5;

@@ -1,8 +1,8 @@
 //! What a guard says while it waits.
 
+use orrery_measure::answer::then;
 use orrery_model::base::messages::Message;
 
-use crate::answer::then;
 use crate::detectors::changes::Regressions;
 use crate::keys;
 use crate::wording::listed_groups;

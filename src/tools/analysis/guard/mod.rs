@@ -38,6 +38,7 @@ use std::num::NonZeroUsize;
 use std::rc::Rc;
 
 use orrery_input::copy::Extras;
+use orrery_measure::answer::System;
 use orrery_model::base::messages::Message;
 
 use self::awaited::Awaited;
@@ -48,7 +49,6 @@ use self::record::Record;
 use self::recovery::{Observation, Recovery};
 use self::rollout::RolloutWatch;
 use self::step::{Step, chart_labels};
-use crate::answer::System;
 use crate::detectors::changes::findings::lasting_subjects;
 use crate::ignore::Ignore;
 use crate::problem::{Problem, Standing};

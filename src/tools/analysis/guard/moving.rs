@@ -8,13 +8,13 @@ use orrery_model::base::messages::Message;
 use super::copy::ClusterCopy;
 use super::groups::committed_since;
 use super::step::Step;
-use crate::answer::Remedy;
 use crate::detectors::kaas::names::upgrade_warning;
 use crate::detectors::kaas::transactions::staged_offsets;
 use crate::evidence::clock::{COMMIT_MS_MAX, Clock};
 use crate::ignore::{Ignore, Subject};
 use crate::plan::{PlanStart, exposed_by};
 use crate::problem::{Problem, Standing};
+use crate::remedy::Remedy;
 use crate::wording::listed_groups;
 use crate::{keys, registry};
 

@@ -1,16 +1,17 @@
 //! Puts the verdict of a guard into words.
 
 use orrery_input::copy::Extras;
+use orrery_measure::answer::{Answer, GateStatus, Tone, Worse, then};
 use orrery_model::base::duration;
 use orrery_model::base::messages::Message;
 
 use super::verdict::{Facts, Ground, Verdict, decide};
 use super::{Awaited, Cause, Ending, Exit, Guard, Phase, Start};
-use crate::answer::{Answer, Remedy, Target, Tone, Worse, then};
 use crate::difference::{Compared, advice};
-use crate::ignore::{Subject, check_accepting};
-use crate::judge::{Gate, GateStatus};
+use crate::ignore::{Subject, accepting, check_accepting};
+use crate::judge::Gate;
 use crate::problem::Problem;
+use crate::remedy::Remedy;
 use crate::{keys, registry};
 
 /// The result of a guarded step.
@@ -66,7 +67,7 @@ impl Guard {
             Ending::NotRun(_) | Ending::Harmed(_) => {}
             Ending::Unsettled(start, exit, cause) => {
                 self.advise_unsettled(&mut answer, verdict, *exit, cause);
-                check_again.inspect(|remedy| answer.advise(remedy));
+                check_again.inspect(|remedy| answer.advise(remedy.step()));
                 (answer.steps).extend(
                     resumption([&start.before.extras, &last.extras]).map(|resume| resume.step()),
                 );
@@ -77,9 +78,9 @@ impl Guard {
                     && has_succeeded
                     && evidence.losses.is_empty()
                 {
-                    answer.advise(&Remedy::CheckRepair(evidence.system()));
+                    answer.advise(Remedy::CheckRepair(evidence.system()).step());
                 }
-                check_again.inspect(|remedy| answer.advise(remedy));
+                check_again.inspect(|remedy| answer.advise(remedy.step()));
                 self.advise_settled(
                     &mut answer,
                     verdict,
@@ -90,7 +91,7 @@ impl Guard {
             }
         }
         if !has_succeeded {
-            answer = answer.accepting(&acceptable);
+            answer = accepting(answer, &acceptable);
         }
         let after = evidence.first_loss.as_ref().map_or(last.index, |(index, _)| *index);
         let copies = start.map(|Start { earlier, before }| [earlier.index, before.index, after]);
@@ -98,7 +99,7 @@ impl Guard {
             [before, after].into_iter().chain((earlier < before).then_some(earlier))
         });
         let paths = named.filter_map(|index| paths.get(index).cloned());
-        let target = Target::new(&[&last.extras], paths.collect(), evidence.ignore.texts());
+        let target = Extras::target_of(&[&last.extras], paths.collect(), evidence.ignore.texts());
         Some(GuardResult {
             exit_code: verdict.status.exit_code(),
             answer: answer.at(target),
@@ -172,13 +173,16 @@ impl Guard {
         let is_unseen = self.evidence.history.interruptions.expected.is_some()
             && self.evidence.restarted().is_empty();
         if is_unseen && matches!(cause, Cause::Timeout(Awaited::Restart)) {
-            answer.advise(&Remedy::FindRestart);
+            answer.advise(Remedy::FindRestart.step());
         }
         answer.limits.push(keys::GATE_OFFSETS_REPLACED.into());
-        answer.advise(&match is_unseen {
-            true => Remedy::CheckRestart(self.evidence.system()),
-            false => Remedy::CheckStep(self.evidence.system()),
-        });
+        answer.advise(
+            match is_unseen {
+                true => Remedy::CheckRestart(self.evidence.system()),
+                false => Remedy::CheckStep(self.evidence.system()),
+            }
+            .step(),
+        );
     }
 
     fn advise_settled(
@@ -193,7 +197,7 @@ impl Guard {
         if let Some(volume) = self.evidence.last.as_ref().and_then(|copy| copy.volume())
             && !self.evidence.restarted().is_empty()
         {
-            answer.advise(&Remedy::LoadOffsetsAfterStep(volume.version));
+            answer.advise(Remedy::LoadOffsetsAfterStep(volume.version).step());
         }
         if verdict.status == GateStatus::Passed {
             let basis = self.evidence.basis_of_pass(extras);
@@ -201,16 +205,16 @@ impl Guard {
             answer.limits.extend_from_slice(limits);
             answer.limits.extend(self.evidence.exposure.limit());
         } else if let Some(resume) = resumption(extras) {
-            answer.advise(&resume);
+            answer.advise(resume.step());
         } else if exit == Exit::Succeeded {
-            answer.advise(&Remedy::ContinueRollout);
+            answer.advise(Remedy::ContinueRollout.step());
         }
     }
 
     /// A command that has not succeeded may have left a broker down.
     fn advise_on_command(&self, answer: &mut Answer, exit: Exit) {
         if exit != Exit::Succeeded {
-            answer.advise_first(&Remedy::CheckCommand(self.evidence.system()));
+            answer.advise_first(Remedy::CheckCommand(self.evidence.system()).step());
         }
     }
 

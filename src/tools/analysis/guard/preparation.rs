@@ -14,6 +14,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use orrery_input::copy::Extras;
+use orrery_measure::answer::then;
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::assignment::Health;
 
@@ -21,7 +22,6 @@ use super::copy::ClusterCopy;
 use super::exposure::Exposure;
 use super::groups::GroupWatch;
 use super::{Awaited, COMMIT_MS, Start};
-use crate::answer::then;
 use crate::detectors::changes::Regressions;
 use crate::detectors::kaas::rollback::WaitingUpgrade;
 use crate::evidence::changes::progress::COMMIT_MS_MAX;

@@ -4,13 +4,13 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use orrery_input::copy::{Extras, Tool};
+use orrery_measure::answer::{Stage, System, Urgency, then};
 use orrery_model::base::duration;
 use orrery_model::base::messages::Message;
 
 use super::Start;
 use super::copy::{ClusterCopy, Contents};
 use super::exposure::Exposure;
-use crate::answer::{System, Urgency, then};
 use crate::detectors::changes::Regressions;
 use crate::difference::conditions::TrendConditions;
 use crate::difference::{Compared, OffsetHistory, Request};
@@ -21,7 +21,6 @@ use crate::evidence::replicas::Replicas;
 use crate::ignore::{Field, Ignore, Subject};
 use crate::keys;
 use crate::problem::{Detail, Standing};
-use crate::registry::Stage;
 use crate::wording::listed;
 
 /// The shortest time over which the present pace is measured.

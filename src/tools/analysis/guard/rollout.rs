@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use orrery_input::copy::{Extras, Rollout};
+use orrery_measure::answer::Command;
 use orrery_model::base::messages::Message;
 
-use crate::answer::{Command, Target};
 use crate::keys;
 
 #[derive(Default)]
@@ -28,7 +28,7 @@ impl RolloutWatch {
         if std::mem::replace(&mut self.has_advised_pause, true) {
             return None;
         }
-        let command = Command::HoldPodsBelow(rollout.desired_replicas).text(&Target::of(extras));
+        let command = Command::HoldPodsBelow(rollout.desired_replicas).text(&extras.target());
         Some(Message::new(keys::GUARD_PAUSE).with("command", command))
     }
 }

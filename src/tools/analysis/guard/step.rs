@@ -4,11 +4,11 @@
 
 use std::num::NonZeroU32;
 
-use orrery_input::copy::Source;
+use orrery_measure::answer::Source;
+use orrery_measure::plan::{BrokerSelection, Change, ShutdownMode};
 use orrery_model::base::names::split_number;
 
 use super::copy::ClusterCopy;
-use crate::plan::{BrokerSelection, Change, ShutdownMode};
 
 /// The options that take a value, and with which neither kubectl nor Helm changes other pods.
 const NEUTRAL_WITH_VALUE: [&str; 7] = [

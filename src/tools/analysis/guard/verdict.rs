@@ -1,7 +1,8 @@
 //! Decides the verdict of a guard. It has no words, and reads nothing but its argument.
 
+use orrery_measure::answer::GateStatus;
+
 use super::Exit;
-use crate::judge::GateStatus;
 
 /// All that the verdict depends on.
 #[derive(Clone, Copy)]

@@ -14,7 +14,7 @@ pub(super) fn entries(line: &str) -> Option<Vec<String>> {
     Some(entries)
 }
 
-/// Undoes [`word`](crate::answer::word). Also returns the text after the value.
+/// Undoes [`word`](orrery_measure::answer::word). Also returns the text after the value.
 fn value_of(text: &str) -> Option<(String, &str)> {
     let Some(quoted) = text.strip_prefix("$'") else {
         let (value, rest) = text.split_at(text.find(" --ignore ").unwrap_or(text.len()));

@@ -10,6 +10,7 @@ mod subject;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use orrery_measure::answer::{Answer, System, shell_word};
 use orrery_model::base::collect::grouped;
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
@@ -18,8 +19,8 @@ use serde::Serialize;
 use strum::VariantNames;
 
 use self::pattern::Pattern;
-use crate::answer::{Answer, Remedy, System};
-use crate::wording::{listed, shell_word};
+use crate::remedy::Remedy;
+use crate::wording::listed;
 use crate::{keys, registry};
 
 pub use self::subject::{Field, Subject, entries};
@@ -348,23 +349,21 @@ pub(crate) fn check_accepting(system: System, subjects: &[Subject]) -> Option<Re
     Some(Remedy::CheckAccepting { system, options, problems: by_code(codes).join("; ") })
 }
 
-impl Answer {
-    /// Ends the steps with the options that would accept these subjects.
-    #[must_use]
-    pub fn accepting(mut self, subjects: &[Subject]) -> Self {
-        let remedy = acceptance(subjects, !self.steps.is_empty(), false);
-        remedy.inspect(|remedy| self.advise(remedy));
-        self
-    }
+/// Ends the steps with the options that would accept these subjects.
+#[must_use]
+pub fn accepting(mut answer: Answer, subjects: &[Subject]) -> Answer {
+    let remedy = acceptance(subjects, !answer.steps.is_empty(), false);
+    remedy.inspect(|remedy| answer.advise(remedy.step()));
+    answer
+}
 
-    /// Like [`Self::accepting`], for a gate that cannot tell. The options would hide a harm that more evidence can show,
-    /// so they are given only on request.
-    #[must_use]
-    pub fn accepting_on_request(mut self, subjects: &[Subject]) -> Self {
-        let remedy = acceptance(subjects, !self.steps.is_empty(), true);
-        remedy.inspect(|remedy| self.advise(remedy));
-        self
-    }
+/// Like [`accepting`], for a gate that cannot tell. The options would hide a harm that more evidence can show,
+/// so they are given only on request.
+#[must_use]
+pub fn accepting_on_request(mut answer: Answer, subjects: &[Subject]) -> Answer {
+    let remedy = acceptance(subjects, !answer.steps.is_empty(), true);
+    remedy.inspect(|remedy| answer.advise(remedy.step()));
+    answer
 }
 
 fn word(entry: &str) -> String {

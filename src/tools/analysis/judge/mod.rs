@@ -1,35 +1,24 @@
 //! Decides whether the user may go on. A command only chooses the problems, and the conditions under which they stop it.
 //!
 //! ```
-//! use orrery_analysis::judge::{Condition, GateStatus, judge};
+//! use orrery_analysis::judge::{Condition, judge};
+//! use orrery_measure::answer::GateStatus;
 //!
 //! // Finding no problem in nothing is no pass.
 //! assert_eq!(judge([], Default::default(), &[Condition::Worse]).status, GateStatus::Unknown);
 //! ```
 
+use orrery_measure::answer::{GateStatus, Urgency};
 use orrery_model::base::messages::Message;
 use orrery_model::localize_fields;
 use serde::Serialize;
 
-use crate::answer::Urgency;
 use crate::evidence::coverage::Coverage;
 use crate::problem::{Problem, Standing};
 use crate::registry::{Kind, Severity};
 
 /// A gate gives at most this many problems as reasons for each result.
 const REASONS_MAX: usize = 20;
-
-/// Whether the conditions hold, worst first.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, ts_rs::TS)]
-#[serde(rename_all = "lowercase")]
-pub enum GateStatus {
-    /// The input shows that a condition is violated.
-    Failed,
-    /// The input is damaged, or lacks data that a condition needs.
-    Unknown,
-    /// All conditions hold.
-    Passed,
-}
 
 /// What stops the user.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -129,17 +118,6 @@ impl Coverage {
             GateStatus::Unknown
         } else {
             GateStatus::Passed
-        }
-    }
-}
-
-impl GateStatus {
-    /// The exit code of a command with this result.
-    pub const fn exit_code(self) -> u8 {
-        match self {
-            Self::Passed => 0,
-            Self::Failed => 1,
-            Self::Unknown => 2,
         }
     }
 }

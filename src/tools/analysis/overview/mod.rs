@@ -5,11 +5,11 @@ mod blockage;
 use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_input::volume::Volume;
+use orrery_measure::answer::{Tone, Urgency, counted};
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::{first_few, natural_key, shown};
 use orrery_model::kaas::assignment::Health;
 
-use crate::answer::{Tone, Urgency};
 use crate::evidence::LAG_MIN;
 use crate::ignore::Subject;
 use crate::keys;
@@ -17,7 +17,6 @@ use crate::registry::{self, Kind};
 use crate::tables::Analysis;
 use crate::volume::report::{GroupReport, Report};
 use crate::volume::{Problem, Severity};
-use crate::wording::counted;
 
 pub use self::blockage::Blockage;
 

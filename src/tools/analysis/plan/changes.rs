@@ -4,6 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU32;
 
 use orrery_input::brokers::{new_broker, resolve_broker};
+use orrery_measure::arguments::{ArgumentError, BrokerList, Count, Selection, read};
+use orrery_measure::plan::play::DryRun;
+use orrery_measure::plan::{AllKeyword, BrokerSelection, Change, ShutdownMode};
 use orrery_model::base::json::de::{Envelope, Mismatch, Node};
 use orrery_model::base::json::{self, Json, Kind};
 use orrery_model::base::limits::{BROKERS_MAX, within};
@@ -12,9 +15,6 @@ use orrery_model::kaas::assignment::Assignment;
 use orrery_model::protocol::design::{all_rules, find_rule};
 use serde::Deserialize;
 
-use super::play::DryRun;
-use super::{AllKeyword, BrokerSelection, Change, ShutdownMode};
-use crate::arguments::{ArgumentError, BrokerList, Count, Selection, read};
 use crate::keys;
 
 /// Parses one change or a list of changes: `{"restart":"all","how":"drain","batch":2}`,

@@ -2,13 +2,13 @@
 
 use std::collections::BTreeSet;
 
+use orrery_measure::answer::then;
+use orrery_measure::plan::{Change, Plan};
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::localize_fields;
 use serde::Serialize;
 
-use super::{Change, Plan};
-use crate::answer::then;
 use crate::problem::{Problem, Standing};
 use crate::{keys, registry};
 

@@ -4,14 +4,15 @@
 
 use std::str::FromStr;
 
+use orrery_measure::answer::GateStatus;
+use orrery_measure::plan::Plan;
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
 use serde::Serialize;
 use strum::{AsRefStr, EnumString, VariantNames};
 
-use super::{Plan, PlanOptions};
+use super::PlanOptions;
 use crate::evidence::coverage::Coverage;
-use crate::judge::GateStatus;
 use crate::keys;
 use crate::plan::facts::Lack;
 

@@ -3,31 +3,30 @@
 use std::sync::Arc;
 
 use orrery_input::volume::Gap;
+use orrery_measure::answer::{counted, then};
+use orrery_measure::plan::classes::{GroupClasses, Groups};
+use orrery_measure::plan::exposure::{Exposure, if_pods_are_replaced};
+use orrery_measure::plan::play::{play, simulate};
+use orrery_measure::plan::{Active, Change, Consumers, Plan, ShutdownMode, impact};
+use orrery_model::base::error::ModelError;
 use orrery_model::base::messages::Message;
 use orrery_model::protocol::rules::Rules;
-use orrery_model::sim::Progress;
+use orrery_model::sim::{Progress, Uninterrupted, complete};
 
-use super::classes::{GroupClasses, Groups};
 use super::decision::has_restart;
-use super::exposure::{Exposure, if_pods_are_replaced};
 use super::facts::{Facts, Proposal, System};
 use super::gate::Check;
-use super::play::{play, simulate};
-use super::{
-    Active, Change, Consumers, Metric, Plan, PlanOptions, PlanStart, ShutdownMode, impact,
-};
-use crate::answer::then;
+use super::{Metric, PlanOptions, PlanStart};
 use crate::keys;
 use crate::plan::facts::{Lack, about_moves, consumers_assumption, ends_elsewhere};
-use crate::wording::counted;
 
 pub(super) async fn predict<P: Progress>(
+    start: &PlanStart,
     groups: &Groups<'_>,
     changes: &[Change],
     options: &PlanOptions,
     progress: &P,
 ) -> Result<(Plan, Facts), P::Error> {
-    let start = groups.start;
     let design = Rules { version: start.version.simulated(), ..options.rules };
     let proposal = Proposal::of(design, changes);
     // A proposal is tried as in the comparison of designs.
@@ -173,14 +172,14 @@ fn uncounted(metric: Metric, plan: &Plan, start: &PlanStart) -> Option<Lack> {
 
 /// Why the plan's groups may not be those of the cluster.
 fn missing_groups(start: &PlanStart, active: &Active) -> Option<Lack> {
-    if start.groups.is_empty() && !start.has_exempt_groups {
+    if start.cluster.groups.is_empty() && !start.has_exempt_groups {
         return Some(Lack::new(keys::GATE_NO_OFFSETS));
     }
     let Active::These(listed) = active else {
         return None;
     };
-    let entries = start.assignment.consumer_groups.iter();
-    let mut known = entries.map(|entry| &entry.group_id).chain(start.groups.keys());
+    let entries = start.cluster.assignment.consumer_groups.iter();
+    let mut known = entries.map(|entry| &entry.group_id).chain(start.cluster.groups.keys());
     (!listed.is_empty() && !known.any(|id| listed.contains(id)))
         .then(|| Lack::new(keys::GATE_NO_LISTED_GROUP))
 }
@@ -191,4 +190,12 @@ fn doubtful_activity(groups: &Groups<'_>, active: &Active) -> Option<Lack> {
         _ => [keys::PLAN_NOTE_EXCLUDED, keys::PLAN_EXCLUDED_ACTIVITY],
     };
     Lack::counted(keys, groups.doubtful())
+}
+
+/// The groups whose consumers a plan for these changes says to stop.
+pub(crate) fn exposed_by(start: &PlanStart, changes: &[Change]) -> Result<Vec<String>, ModelError> {
+    let options = PlanOptions::default();
+    let groups = start.groups(&options);
+    let predicted = predict(start, &groups, changes, &options, &Uninterrupted);
+    Ok(complete(predicted)?.1.exposed)
 }

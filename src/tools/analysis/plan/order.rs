@@ -2,19 +2,18 @@
 
 use std::collections::BTreeMap;
 
+use orrery_measure::plan::classes::{GroupClasses, Groups};
+use orrery_measure::plan::play::{rollout_order, simulate};
+use orrery_measure::plan::{BrokerSelection, Change, Load};
 use orrery_model::base::cast::{u32_of, usize_of};
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::assignment::{Assignment, Health};
 use orrery_model::localize_fields;
-use orrery_model::protocol::api::node_id;
 use orrery_model::protocol::rules::Rules;
 use orrery_model::sim::Progress;
 use serde::Serialize;
 
-use super::classes::{GroupClasses, Groups};
-use super::play::simulate;
 use super::rollout::{JOINS_MAX, estimated_joins};
-use super::{BrokerSelection, Change, Load};
 use crate::keys;
 
 /// The restart order with the fewest moves.
@@ -33,13 +32,6 @@ pub struct Order {
 }
 
 localize_fields!(Order: text);
-
-/// Sorts brokers as a StatefulSet restarts them: highest ordinal first.
-pub(super) fn rollout_order<'a>(ids: impl Iterator<Item = &'a str>) -> Vec<String> {
-    let mut ids: Vec<&str> = ids.collect();
-    ids.sort_by_cached_key(|id| (node_id(id).parse::<u64>().ok(), *id));
-    ids.into_iter().rev().map(str::to_owned).collect()
-}
 
 /// Finds the restart order with the fewest moves; see [`Rollout::order`](super::Rollout::order).
 pub(super) async fn search_orders<P: Progress>(

@@ -1,10 +1,12 @@
 //! Redacts a plan and the facts of its answer.
 
+use orrery_measure::plan::Load;
+
 use super::facts::Facts;
-use super::{Load, PlanStart, Rollout};
-use crate::answer::Remedy;
+use super::{PlanStart, Rollout};
 use crate::redact::Redaction;
 use crate::registry;
+use crate::remedy::Remedy;
 
 impl Redaction {
     /// Redacts a plan. Brokers and groups that are not in the volume get new pseudonyms.

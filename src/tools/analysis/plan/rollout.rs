@@ -2,32 +2,31 @@
 
 use orrery_input::copy::Extras;
 use orrery_input::volume::Volume;
+use orrery_measure::answer::{Answer, counted};
+use orrery_measure::arguments::ArgumentError;
+use orrery_measure::plan::classes::{GroupClasses, Groups, hash_period};
+use orrery_measure::plan::play::simulate;
+use orrery_measure::plan::{Change, Consumers, Plan};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::collect::grouped;
 use orrery_model::base::error::ModelError;
 use orrery_model::base::messages::Message;
 use orrery_model::localize_fields;
 use orrery_model::protocol::rules::{Rules, faulty_variants};
-use orrery_model::sim::Reporting;
-use orrery_model::sim::{Progress, Uninterrupted, complete};
+use orrery_model::sim::{Progress, Reporting, Uninterrupted, complete};
 use serde::Serialize;
 
 use super::answer::Judged;
-use super::classes::{GroupClasses, Groups, hash_period};
 use super::facts::Facts;
 use super::kaas::predict;
 use super::order::{Order, search_orders};
-use super::play::simulate;
-use super::{Change, Gate, Plan, PlanInputs, PlanOptions, PlanStart, Verdict};
-use crate::answer::Answer;
-use crate::arguments::{ArgumentError, assignment_of};
+use super::{Gate, PlanInputs, PlanOptions, PlanStart, Verdict};
 use crate::evidence::Snapshot;
-use crate::ignore::Ignore;
+use crate::ignore::{Ignore, accepting};
 use crate::keys;
-use crate::plan::Consumers;
 use crate::plan::facts::consumers_assumption;
 use crate::redact::Redaction;
-use crate::wording::counted;
+use crate::volume::assignment_of;
 
 /// A plan and its alternatives.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -72,7 +71,7 @@ impl AnsweredRollout {
         let gates = facts.limits.iter().map(|check| check.gate(&rollout.plan)).collect();
         Self {
             rollout: Rollout { verdict: judged.verdict, gates, ..rollout },
-            answer: judged.answer.accepting(&judged.culprits),
+            answer: accepting(judged.answer, &judged.culprits),
             draining: Vec::new(),
             unavailable: Vec::new(),
             gate: judged.gate,
@@ -177,7 +176,7 @@ pub fn answered_rollout(
         .ok_or(Message::new(keys::REQUEST_ASSIGNMENT_MISSING))?;
     let (mut rollout, mut facts) =
         complete(compare(&start, changes, options, &Reporting(on_step)))?;
-    let (mut draining, is_redacted) = (start.draining(), redaction.is_some());
+    let (mut draining, is_redacted) = (start.cluster.draining(), redaction.is_some());
     if let Some(redaction) = redaction {
         redaction.plan(&mut rollout);
         draining.iter_mut().for_each(|id| redaction.replace(id));
@@ -214,8 +213,8 @@ async fn compare<P: Progress>(
 ) -> Result<(Rollout, Facts), P::Error> {
     let rules = options.rules;
     let design = rules;
-    let groups = &Groups::of(start, options);
-    let (plan, facts) = predict(groups, changes, options, progress).await?;
+    let groups = &start.groups(options);
+    let (plan, facts) = predict(start, groups, changes, options, progress).await?;
     if options.skips_alternatives {
         return Ok((Rollout::of(plan, &options.consumers), facts));
     }

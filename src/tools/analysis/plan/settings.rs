@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
+use orrery_measure::arguments::{ArgumentError, GroupSelection, Selection, read};
+use orrery_measure::plan::{Active, Consumers};
 use orrery_model::base::json::{self, Json};
 use orrery_model::base::messages::Message;
 
-use super::{Active, Consumers};
-use crate::arguments::{ArgumentError, GroupSelection, Selection, read};
 use crate::keys;
 
 /// Parses which groups have members: `"entries"`, `"all"` or a list of group ids.

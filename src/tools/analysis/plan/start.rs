@@ -1,16 +1,16 @@
 //! The state that a plan starts from, taken from a volume or a simulation.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use orrery_input::copy::Extras;
 use orrery_input::volume::{Gap, RunningVersion, Volume};
-use orrery_model::base::cast::u32_of;
+use orrery_measure::plan::classes::Groups;
+use orrery_measure::plan::{GroupFacts, LastUse, Start};
 use orrery_model::base::messages::Message;
-use orrery_model::kaas::assignment::Assignment;
-use orrery_model::kaas::offsets::Fence;
 use orrery_model::sim::Simulation;
 
+use super::PlanOptions;
 use crate::detectors;
 use crate::detectors::kaas::brokers::out_of_service;
 use crate::detectors::kaas::transactions::staged_offsets;
@@ -18,20 +18,15 @@ use crate::evidence::Snapshot;
 use crate::evidence::clock::Clock;
 use crate::evidence::unchecked::Unchecked;
 use crate::ignore::{Ignore, Subject};
-use crate::offset_rows::offset_rows;
 use crate::problem::Problem;
 
-/// An assignment and what is known about its groups.
+/// The cluster at the start, and what its snapshot shows and lacks.
 #[derive(Clone, Debug)]
 pub struct PlanStart {
-    /// The initial assignment.
-    pub assignment: Arc<Assignment>,
+    /// The assignment and its groups.
+    pub cluster: Start,
     /// The release of the brokers.
     pub version: RunningVersion,
-    /// Each open transaction with each group whose offsets it has staged.
-    pub staged_offsets: Vec<(String, String)>,
-    /// The groups. A pinned group need not be listed.
-    pub groups: BTreeMap<Arc<str>, GroupFacts>,
     /// Whether `--ignore` has taken some out of them.
     pub has_exempt_groups: bool,
     /// What the copy of the volume lacks.
@@ -50,53 +45,12 @@ pub struct PlanStart {
     pub accepted: BTreeSet<Arc<str>>,
 }
 
-/// What is known about a group, apart from its entry.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct GroupFacts {
-    /// The number of partitions that it consumes, or 0 if that is unknown.
-    pub partitions: u32,
-    /// When it was last in use.
-    pub last_use: LastUse,
-}
-
-/// The assignment version under which a group was last in use.
-///
-/// kaas stamps only commits that change an offset, so an old stamp does not prove that a group has
-/// no members.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum LastUse {
-    /// The current one, so the group is in its coordinator's memory.
-    Current,
-    /// The one before. A group that has just failed over has no entry and no newer commit.
-    Previous,
-    /// The group is not in use. A volume cannot show this.
-    #[default]
-    Unused,
-    /// The offsets file has an older stamp or none, or cannot be read.
-    Unknown,
-}
-
-impl LastUse {
-    fn of(stamp: Fence, assignment: &Assignment) -> Self {
-        match assignment.assignment_version.saturating_sub(stamp.assignment_version) {
-            _ if !stamp.is_set() => Self::Unknown,
-            ..=0 => Self::Current,
-            1 => Self::Previous,
-            _ => Self::Unknown,
-        }
-    }
-}
-
-impl PlanStart {
-    /// Starts from an assignment and further groups, of which only the ids are known.
-    #[must_use]
-    pub fn new(assignment: Assignment, groups: impl IntoIterator<Item = Arc<str>>) -> Self {
+impl From<Start> for PlanStart {
+    fn from(cluster: Start) -> Self {
         Self {
-            problems: out_of_service(&assignment),
-            assignment: Arc::new(assignment),
+            problems: out_of_service(&cluster.assignment),
+            cluster,
             version: RunningVersion::Unknown,
-            staged_offsets: Vec::new(),
-            groups: groups.into_iter().map(|id| (id, GroupFacts::default())).collect(),
             has_exempt_groups: false,
             gaps: Vec::new(),
             has_file_times: true,
@@ -105,6 +59,19 @@ impl PlanStart {
             committing: None,
             accepted: BTreeSet::new(),
         }
+    }
+}
+
+impl PlanStart {
+    /// Starts from a simulated kaas cluster. Returns `None` for Kafka and without an assignment.
+    #[must_use]
+    pub fn of_simulation(simulation: &Simulation) -> Option<Self> {
+        let version = RunningVersion::Known(simulation.system().kaas().ok()?.design().version);
+        Some(Self { version, ..Start::of_simulation(simulation)?.into() })
+    }
+
+    pub(super) fn groups<'g>(&'g self, options: &'g PlanOptions) -> Groups<'g> {
+        Groups::of(&self.cluster, &options.active, options.consumers.partitions)
     }
 
     /// Starts from a volume. Returns `None` if it has no assignment that brokers accept.
@@ -147,9 +114,7 @@ impl PlanStart {
         let staging = staged_offsets.iter().map(|(_, group)| group.clone());
         let committing = clock.committing(volume).chain(staging);
         Some(Self {
-            assignment: assignment.clone(),
             version: volume.version,
-            groups: groups.collect(),
             has_exempt_groups: false,
             gaps: volume.gaps(),
             problems: Vec::new(),
@@ -157,7 +122,11 @@ impl PlanStart {
             unheard: Unchecked::healthz(snapshot.extras).map(|check| check.message()),
             has_stateful_set: snapshot.extras.rollout.is_some(),
             committing: clock.has_file_times().then(|| committing.collect()),
-            staged_offsets,
+            cluster: Start {
+                assignment: assignment.clone(),
+                groups: groups.collect(),
+                staged_offsets,
+            },
             accepted: BTreeSet::new(),
         })
     }
@@ -171,47 +140,15 @@ impl PlanStart {
     /// Leaves out the exempt groups.
     fn exempt(&mut self, ignore: &mut Ignore) {
         if !ignore.is_empty() {
-            let exempt = self.groups.extract_if(.., |id, _| ignore.exempt_group(id));
+            let exempt = self.cluster.groups.extract_if(.., |id, _| ignore.exempt_group(id));
             self.has_exempt_groups = exempt.count() > 0;
-            (self.staged_offsets).retain(|(_, group)| !ignore.exempt_group(group));
-            let entries = &mut Arc::make_mut(&mut self.assignment).consumer_groups;
+            (self.cluster.staged_offsets).retain(|(_, group)| !ignore.exempt_group(group));
+            let entries = &mut Arc::make_mut(&mut self.cluster.assignment).consumer_groups;
             entries.retain(|entry| !ignore.exempt_group(&entry.group_id));
-            let ids = (self.groups.keys()).chain(entries.iter().map(|entry| &entry.group_id));
+            let ids =
+                (self.cluster.groups.keys()).chain(entries.iter().map(|entry| &entry.group_id));
             self.accepted =
                 ids.filter(|id| ignore.exempt(&Subject::at_risk(id))).cloned().collect();
         }
-    }
-
-    /// Starts from a simulated kaas cluster. Returns `None` for Kafka and without an assignment.
-    #[must_use]
-    pub fn of_simulation(simulation: &Simulation) -> Option<Self> {
-        let cluster = simulation.system().kaas().ok()?;
-        let impact = simulation.impact();
-        let live = cluster.live();
-        let resident: BTreeSet<_> = live.iter().flat_map(|id| cluster.resident(id)).collect();
-        let groups = cluster.group_ids().iter().map(|id| {
-            let committed = offset_rows(&cluster.group_offsets(id, None)).len();
-            let consumed = impact.get(id).map_or(0, |impact| impact.partitions.len());
-            let mut facts =
-                GroupFacts { partitions: u32_of(committed.max(consumed)), ..GroupFacts::default() };
-            if resident.contains(id) {
-                facts.last_use = LastUse::Current;
-            }
-            (id.clone(), facts)
-        });
-        Some(Self {
-            problems: out_of_service(cluster.reference()?.assignment()),
-            assignment: cluster.reference()?.assignment().clone(),
-            version: RunningVersion::Known(cluster.design().version),
-            staged_offsets: Vec::new(),
-            groups: groups.collect(),
-            has_exempt_groups: false,
-            gaps: Vec::new(),
-            has_file_times: true,
-            unheard: None,
-            has_stateful_set: false,
-            committing: None,
-            accepted: BTreeSet::new(),
-        })
     }
 }

@@ -1,10 +1,10 @@
 //! A finding's advice as one paragraph.
 #![expect(clippy::disallowed_fields, reason = "the advice takes the arguments of the finding")]
 
+use orrery_measure::answer::{Step, then};
 use orrery_model::base::messages::{Localize, Message};
 use orrery_model::protocol::version::Version;
 
-use crate::answer::{Step, then};
 use crate::keys;
 use crate::volume::Problem;
 

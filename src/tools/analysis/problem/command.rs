@@ -1,11 +1,12 @@
 //! Fills the names of a finding into the commands of its steps.
 
 use orrery_input::tables::UNNAMED_GROUP;
+use orrery_measure::answer::{Command, ResetTo};
 use orrery_model::base::collect::grouped;
 
 use super::{NO_BROKER, Problem};
-use crate::answer::{Action, Command, ResetTo};
 use crate::ignore::Subject;
+use crate::remedy::Action;
 
 impl Problem {
     pub(crate) fn command_for(&self, action: Action) -> Option<Command> {
@@ -31,7 +32,8 @@ impl Problem {
             {
                 let topics = grouped(self.parts.iter().filter_map(Subject::place)).into_iter();
                 let resets = topics.map(|(topic, partitions)| {
-                    Command::reset_to_start(shown(group), shown(Some(topic)), partitions)
+                    let (group, topic) = (shown(group), shown(Some(topic)));
+                    Command::Reset { group, topic, partitions, to: ResetTo::PartitionStart }
                 });
                 Some(Command::All(resets.collect()))
             }

@@ -11,13 +11,14 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use orrery_input::volume::RunningVersion;
+use orrery_measure::answer::{Fix, Stage, then};
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
 
 use super::{NO_BROKER, Problem};
-use crate::answer::{Fix, Remedy, Throttle, then};
 use crate::keys;
-use crate::registry::{Id, Kind, Stage};
+use crate::registry::{Id, Kind};
+use crate::remedy::{Remedy, Throttle};
 use crate::wording::listed;
 
 /// A field is `None` if it does not apply to the finding.

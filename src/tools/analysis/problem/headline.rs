@@ -3,11 +3,11 @@
 use std::collections::BTreeSet;
 
 use orrery_input::tables::UNNAMED_GROUP;
+use orrery_measure::answer::Urgency;
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
 
 use super::Problem;
-use crate::answer::Urgency;
 use crate::keys;
 use crate::problem::Detail;
 use crate::registry::{self, Kind};

@@ -17,6 +17,7 @@ use std::cmp::Ordering;
 
 use orrery_input::tables::Location;
 use orrery_input::volume::AssignmentFile;
+use orrery_measure::answer::{Step, then};
 use orrery_model::base::json::{JsonError, Path, Pos};
 use orrery_model::base::messages::{Arg, Key, Message};
 use orrery_model::base::names::first_few;
@@ -25,7 +26,6 @@ use orrery_model::kaas::offsets::OffsetsFile;
 use orrery_model::localize_fields;
 
 use self::facts::Facts;
-use crate::answer::{Step, then};
 use crate::ignore::Subject;
 use crate::registry::{self, Kind};
 

@@ -3,15 +3,16 @@
 use std::cell::LazyCell;
 use std::collections::BTreeMap;
 
+use orrery_measure::answer::{Command, Fix};
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::ownership::View;
 
 use super::Problem;
-use crate::answer::{Action, Command, FileRepair, Fix, actions};
 use crate::keys;
 use crate::registry::{Id, Kind};
+use crate::remedy::{Action, FileRepair, actions};
 use crate::volume::forecast::{can_displace, rehashes};
 
 /// A file to repair before a broker reads it.

@@ -1,8 +1,10 @@
 //! Fills the facts of a finding into the steps that its kind declares.
 
+use orrery_measure::answer::{Fix, Step};
+
 use super::{Precondition, Problem};
-use crate::answer::{Fix, Known, Remedy, Step, shared};
 use crate::registry::TRANSACTION_OWES_MARKERS;
+use crate::remedy::{Known, Remedy, shared};
 
 impl Problem {
     /// The advice as steps, each with its command.
@@ -44,9 +46,10 @@ impl Problem {
 mod tests {
     use orrery_model::base::messages::Locale;
 
-    use crate::answer::System;
-    use crate::answer::{Known, sentence};
     use crate::registry;
+    use crate::remedy::Known;
+    use orrery_measure::answer::System;
+    use orrery_measure::answer::sentence;
 
     #[test]
     fn the_steps_of_each_kind_are_its_advice() {

@@ -1,10 +1,10 @@
 //! How a problem stands in time, and the facts that only some problems have.
 
 use orrery_input::copy::Rollout;
+use orrery_measure::answer::Assigned;
 use orrery_model::kaas::assignment::Health;
 use serde::Serialize;
 
-use crate::answer::Assigned;
 use crate::evidence::changes::differences::Difference;
 use crate::evidence::changes::progress::Flow;
 use crate::problem::Subject;

@@ -1,10 +1,10 @@
 //! Redacts the explanation of one group in a volume.
 #![expect(clippy::disallowed_fields, reason = "redaction replaces the names in arguments")]
 
+use orrery_measure::explain::{Change, Explanation};
 use orrery_model::base::messages::{Arg, Message};
 
 use super::{HIDDEN, Redaction};
-use crate::explain::{Change, Explanation};
 use crate::volume::Problem;
 
 impl Redaction {

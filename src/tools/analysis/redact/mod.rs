@@ -10,11 +10,11 @@ mod text;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use orrery_measure::arguments::ArgumentError;
 use orrery_model::base::messages::Message;
 use orrery_model::base::pseudonyms::Pseudonyms;
 use orrery_model::kaas::movement::{Handover, Move};
 
-use crate::arguments::ArgumentError;
 use crate::problem::Precondition;
 use crate::verdict::Redact;
 use crate::volume::report::{GroupReport, LazyReport, Report};

@@ -3,16 +3,17 @@
 //! Where nothing else decides, problems are listed in the order of these rows.
 
 use orrery_input::volume::RunningVersion;
+use orrery_measure::answer::{ResetTo, Stage, System, Urgency};
 use orrery_model::protocol::version::Version::{V0_3_7, V0_3_63};
 
 use super::RequiredInput::{Comparison, OneSnapshot, Plan};
 use super::Versions::{Both, Differently, Since, Until};
-use super::{Kind, Loss, Outage, Restart, Severity, Stage};
-use crate::answer::Action::*;
-use crate::answer::Operation::*;
-use crate::answer::shared::*;
-use crate::answer::{Remedy, ResetTo, System, Urgency};
+use super::{Kind, Loss, Outage, Restart, Severity};
 use crate::keys::*;
+use crate::remedy::Action::*;
+use crate::remedy::Operation::*;
+use crate::remedy::Remedy;
+use crate::remedy::shared::*;
 
 macro_rules! system {
     (Any) => {
@@ -36,7 +37,7 @@ macro_rules! versions {
 macro_rules! kinds {
     (
         [harms] $($harm:ident {
-            name: $name:literal, $(stored_as: $stored:literal,)? system: $system:ident $(($versions:expr))?, seen_in: $seen:ident, severity: $severity:ident,
+            name: $name:expr, $(stored_as: $stored:literal,)? system: $system:ident $(($versions:expr))?, seen_in: $seen:ident, severity: $severity:ident,
             urgency: $urgency:ident, restart: $restart:ident, outage: $outage:ident, stage: $stage:ident, loss: $loss:ident,
             heading: $heading:literal, texts: $texts:expr, steps: $steps:expr
         })+
@@ -377,7 +378,7 @@ kinds! {
     RESTARTED_AGAIN { name: "restarted-again", system: Any(Both), seen_in: Comparison, severity: Error,
         urgency: ActNow, restart: Allows, outage: No, stage: Brokers, loss: Past, heading: "restarted-again",
         texts: None, steps: &[Say(WORSE_DO_FIND_CRASH)] }
-    DOWN_TOGETHER { name: "down-together", system: Any(Both), seen_in: Comparison, severity: Warning,
+    DOWN_TOGETHER { name: orrery_measure::answer::DOWN_TOGETHER, system: Any(Both), seen_in: Comparison, severity: Warning,
         urgency: Check, restart: Allows, outage: No, stage: Rest, loss: Past, heading: "down-together",
         texts: None, steps: &[Say(WORSE_DO_ONE_AT_A_TIME)] }
     VERSION_REUSED { name: "assignment-version-reused", system: Kaas(Both), seen_in: Comparison, severity: Error,

@@ -3,12 +3,13 @@
 mod kinds;
 
 use orrery_input::volume::RunningVersion;
+use orrery_measure::answer::{Command, Harm, Stage, Step, System, Tone, Urgency};
 use orrery_model::base::messages::{Catalogue, Key, Message};
 use orrery_model::protocol::version::Version;
 use serde::Serialize;
 
-use crate::answer::{Action, Command, Known, Procedure, Step, System, Urgency, actions};
 use crate::keys;
+use crate::remedy::{Action, Known, Procedure, actions};
 
 pub use self::kinds::*;
 
@@ -73,24 +74,6 @@ pub enum Severity {
     Info,
 }
 
-/// When a problem is repaired among others of the same urgency, earliest first.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Stage {
-    /// A consumer's own settings or code keep it from running, whatever the cluster does.
-    Clients,
-    Topics,
-    Brokers,
-    Files,
-    /// A restart follows the repair of the files that the broker reads when it starts.
-    Restart,
-    Records,
-    /// A restore needs the topics and the coordinators, and no group may move after it.
-    Offsets,
-    /// Consumers cannot recover before the cluster has.
-    Consumers,
-    Rest,
-}
-
 /// Whether a broker may be restarted while the problem lasts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Restart {
@@ -133,6 +116,19 @@ impl PartialEq for Kind {
 impl Eq for Kind {}
 
 impl Kind {
+    /// A harm of this self.
+    #[must_use]
+    pub fn harm(&self, tone: Tone, facts: impl IntoIterator<Item = Message>) -> Harm {
+        let words = [self.label(), self.repair()];
+        Harm {
+            stage: self.stage,
+            // The longer a loss goes unrepaired, the more is skipped.
+            is_pressing: self.is_loss(),
+            holds_restart: self.holds_restart(),
+            ..Harm::of_log(self.name, words, self.urgency, tone, facts)
+        }
+    }
+
     /// The row of a cause in logs. It stands in the crate `diagnose`, beside its advice for each client.
     pub const fn of_log(
         name: &'static str,

@@ -2,6 +2,7 @@
 
 use orrery_input::copy::{Extras, Progress};
 use orrery_input::tables::Tables;
+use orrery_measure::answer::GateStatus;
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
@@ -9,7 +10,6 @@ use orrery_model::base::messages::Message;
 use super::Totals;
 use crate::detectors::kafka::lag::{self, Lag, most_lagging, without_commits};
 use crate::evidence::lacking_tables::unchecked;
-use crate::judge::GateStatus;
 use crate::problem::worst_problem;
 use crate::verdict::{Assessment, GroupNames, Headline, Line, Status, coverage};
 use crate::volume::Problem;

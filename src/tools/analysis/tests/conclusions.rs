@@ -1,16 +1,16 @@
 //! A restart plan leads with its decision, and a report with its worst problem.
 
-use orrery_analysis::answer::{Answer, Command, System, Urgency};
 use orrery_analysis::ignore::Ignore;
 use orrery_analysis::overview::Overview;
 use orrery_analysis::plan::{
-    AllKeyword, BrokerSelection, Change, Decision, KafkaPlanner, PlanInputs, PlanOptions,
-    PlanStart, ShutdownMode, Verdict, plan,
+    Decision, KafkaPlanner, PlanInputs, PlanOptions, PlanStart, Verdict, plan,
 };
 use orrery_analysis::volume::report::{LazyReport, Options, analyze};
 use orrery_analysis::volume::{File, Gap, RecomputeForecast, Volume, next_recompute};
 use orrery_analysis::{registry, tables};
 use orrery_input::tables::Tables;
+use orrery_measure::answer::{Answer, Command, System, Urgency};
+use orrery_measure::plan::{AllKeyword, BrokerSelection, Change, ShutdownMode};
 use orrery_model::base::json;
 use orrery_model::base::messages::Locale;
 use orrery_model::sim::{Uninterrupted, complete};

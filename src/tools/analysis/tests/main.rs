@@ -15,17 +15,11 @@
 mod admin_tables;
 mod assignors;
 mod conclusions;
-mod deployment;
-mod fields;
 mod gates;
-mod lost_records;
-mod ownership;
 mod plan;
 mod plan_random;
-mod recorded_deployments;
 mod recorded_volumes;
 mod redact;
 mod rollout;
 mod samples;
-mod schedules;
 mod volume;

@@ -5,9 +5,8 @@ use std::io::Read as _;
 use std::num::NonZeroU32;
 use std::sync::Arc;
 
-use orrery_analysis::plan::{
-    AllKeyword, BrokerSelection, Change, Plan, PlanOptions, PlanStart, ShutdownMode, plan,
-};
+use orrery_analysis::plan::{PlanOptions, PlanStart, plan};
+use orrery_measure::plan::{AllKeyword, BrokerSelection, Change, Plan, ShutdownMode, Start};
 use orrery_model::kaas::assignment::{Assignment, BrokerRow, Health};
 use orrery_model::protocol::rules::Rules;
 use orrery_model::protocol::version::Version;
@@ -47,7 +46,9 @@ fn last_duplicate_broker_record_decides_health() {
         how: ShutdownMode::Crash,
         batch: NonZeroU32::MIN,
     };
-    let plan = plan(&PlanStart::new(assignment, []), &[all], &PlanOptions::default()).unwrap().plan;
+    let plan = plan(&PlanStart::from(Start::new(assignment, [])), &[all], &PlanOptions::default())
+        .unwrap()
+        .plan;
     let steps: Vec<String> = plan.steps.iter().map(|step| step.action.text()).collect();
     assert_eq!(steps, ["b stops", "b starts", "a stops", "a starts"]);
 }
@@ -161,7 +162,8 @@ fn alive_count_divisor_causes_more_moves() {
 fn unknown_broker_is_an_error() {
     let (assignment, groups) = volume();
     let down = [Change::Down { down: "kaas-9".into() }];
-    let refused = plan(&PlanStart::new(assignment, groups), &down, &PlanOptions::default());
+    let refused =
+        plan(&PlanStart::from(Start::new(assignment, groups)), &down, &PlanOptions::default());
     assert_eq!(
         refused.unwrap_err().to_string(),
         "Broker \"kaas-9\" is not in the cluster (kaas-0, kaas-1, kaas-2)."
@@ -171,10 +173,10 @@ fn unknown_broker_is_an_error() {
 fn planned(changes: &[Change], rules: Rules) -> Plan {
     let (assignment, groups) = volume();
     let options = PlanOptions { rules, ..PlanOptions::default() };
-    plan(&PlanStart::new(assignment, groups), changes, &options).unwrap().plan
+    plan(&PlanStart::from(Start::new(assignment, groups)), changes, &options).unwrap().plan
 }
 
-fn loads(load: &[orrery_analysis::plan::Load]) -> Vec<(&str, u32)> {
+fn loads(load: &[orrery_measure::plan::Load]) -> Vec<(&str, u32)> {
     load.iter().map(|load| (&*load.broker, load.entries + load.hash)).collect()
 }
 

@@ -6,8 +6,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU32;
 use std::sync::Arc;
 
-use orrery_analysis::plan::{
-    Active, AllKeyword, BrokerSelection, Change, Plan, PlanOptions, PlanStart, ShutdownMode, plan,
+use orrery_analysis::plan::{PlanOptions, PlanStart, plan};
+use orrery_measure::plan::{
+    Active, AllKeyword, BrokerSelection, Change, Plan, ShutdownMode, Start,
 };
 use orrery_model::kaas::assignment::{Assignment, BrokerRow, GroupEntry, Health};
 use orrery_model::kaas::movement::Move;
@@ -48,16 +49,16 @@ fn class_plan_equals_per_group_plans() {
         let run = |start: PlanStart| {
             let mut options = options.clone();
             if let Active::These(listed) = &mut options.active {
-                listed.retain(|group| start.groups.contains_key(group));
+                listed.retain(|group| start.cluster.groups.contains_key(group));
             }
             plan(&start, &changes, &options).map(|forecast| forecast.plan)
         };
-        let whole = run(PlanStart::new(assignment.clone(), groups.clone()));
+        let whole = run(PlanStart::from(Start::new(assignment.clone(), groups.clone())));
         let alone = groups.iter().map(|group| {
             let mut assignment = assignment.clone();
             let is_own = |entry: &GroupEntry| entry.group_id == *group;
             assignment.consumer_groups.retain(is_own);
-            run(PlanStart::new(assignment, [group.clone()]))
+            run(PlanStart::from(Start::new(assignment, [group.clone()])))
         });
         match whole {
             Ok(whole) => {

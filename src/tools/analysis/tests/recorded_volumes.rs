@@ -209,7 +209,7 @@ fn explain_notes_the_idle_group_that_fetches_no_offsets() {
     let volume = Volume::read(files("broker-killed/volume.tar.gz"));
     let notes = |group| {
         Vec::from_iter(
-            orrery_analysis::explain::notes(&volume, group).iter().map(|note| note.key.id),
+            orrery_analysis::volume::notes(&volume, group).iter().map(|note| note.key.id),
         )
     };
     assert_eq!(notes("nightly-report"), ["explain-idle", "explain-offsets-not-loaded"]);

@@ -2,12 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use orrery_analysis::answer::{Answer, Step, Target};
-use orrery_analysis::arguments::ArgumentError;
 use orrery_analysis::plan::{PlanOptions, parse_changes, rollout_of_volume};
 use orrery_analysis::redact::Redaction;
 use orrery_analysis::volume::report::{LazyReport, Options, analyze};
 use orrery_analysis::volume::{File, FileKind, Volume};
+use orrery_measure::answer::{Answer, Step, Target};
+use orrery_measure::arguments::ArgumentError;
 use orrery_testing as support;
 use serde_json::Value;
 

@@ -5,10 +5,9 @@ use std::collections::BTreeSet;
 use std::num::NonZeroU32;
 use std::sync::Arc;
 
-use orrery_analysis::plan::impact::ErrorCount;
-use orrery_analysis::plan::{
-    BrokerSelection, Change, PlanOptions, PlanStart, Rollout, ShutdownMode, rollout,
-};
+use orrery_analysis::plan::{PlanOptions, PlanStart, Rollout, rollout};
+use orrery_measure::plan::impact::ErrorCount;
+use orrery_measure::plan::{BrokerSelection, Change, ShutdownMode, Start};
 use orrery_model::kaas::assignment::{Assignment, BrokerRow, GroupEntry, Health};
 
 #[test]
@@ -92,8 +91,8 @@ fn rollout_for(brokers: u32, groups: u32, entries: usize, changes: &[Change]) ->
         brokers: rows.collect(),
         ..Assignment::default()
     };
-    let mut start = PlanStart::new(assignment, groups);
-    for facts in start.groups.values_mut() {
+    let mut start = PlanStart::from(Start::new(assignment, groups));
+    for facts in start.cluster.groups.values_mut() {
         facts.partitions = 2;
     }
     rollout(&start, changes, &PlanOptions::default()).unwrap()

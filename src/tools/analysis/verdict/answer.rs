@@ -1,15 +1,16 @@
 //! The answer to an analysis of a volume or of admin tables: every harm, and its repair.
 
 use orrery_input::volume::Volume;
+use orrery_measure::answer::{
+    Answer, Harm, Step, Tone, Urgency, in_order_of_repair, sentence, then, value,
+};
 use orrery_model::base::messages::{Key, Message};
 
 use super::{Assessment, Headline, Line, SAMPLE_MAX, Sample, Status, Unchecked, harms, problem};
-use crate::answer::{
-    Answer, Harm, Remedy, Step, Tone, Urgency, in_order_of_repair, sentence, then, value,
-};
 use crate::keys;
 use crate::problem::Precondition;
 use crate::registry::{self, Kind};
+use crate::remedy::Remedy;
 use crate::volume::{Problem, Severity};
 
 /// An answer, and the finding that it describes.
@@ -115,7 +116,7 @@ impl<'a> Draft<'a> {
             matches!(check, Unchecked::Gap(_) | Unchecked::FileTimes | Unchecked::AllTimes)
         };
         if assessment.status == Status::Incomplete && assessment.unchecked.iter().any(is_of_copy) {
-            draft.answer.advise_first(&Remedy::WholeCopy);
+            draft.answer.advise_first(Remedy::WholeCopy.step());
         }
         draft.problems.clone_from(&assessment.states);
         if let Some(redaction) = redaction {
@@ -182,7 +183,7 @@ impl<'a> Draft<'a> {
             match part_of(line, assessment, findings.first().copied(), in_steps) {
                 Part::Reason => reasons.push(text),
                 Part::Overview => overview.push(text),
-                Part::Step => answer.advise(&Remedy::DescribeAgain),
+                Part::Step => answer.advise(Remedy::DescribeAgain.step()),
                 Part::Limit => answer.limits.push(text),
                 Part::Note => answer.notes.push(text),
                 Part::Omitted => {}

@@ -1,15 +1,15 @@
 //! The conditions of `analyze --fail-on`, and what their result adds to the answer.
 
 use orrery_input::volume::{Gap, Volume};
+use orrery_measure::answer::{GateStatus, Urgency};
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
 
 use super::{Draft, Headline, Redact, ReportAnswer, Status, coverage};
-use crate::answer::Urgency;
 use crate::detectors::kafka::lag_limit;
 use crate::evidence::coverage::Coverage;
 use crate::ignore::Subject;
-use crate::judge::{Condition, Gate, GateStatus, judge, status_of};
+use crate::judge::{Condition, Gate, judge, status_of};
 use crate::problem::{Problem, Standing};
 use crate::registry::{self, Severity};
 use crate::volume::report::{LazyReport, Verdict};

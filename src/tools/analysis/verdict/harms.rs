@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use orrery_measure::answer::{Harm, Tone, then};
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::collect::grouped;
 use orrery_model::base::json::quoted;
@@ -10,11 +11,11 @@ use orrery_model::base::names::{first_few, shown};
 use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
 
 use super::{Assessment, Headline, Line, NAMES_MAX, Outage, Redact, SAMPLE_MAX, problem};
-use crate::answer::{Harm, Remedy, Tone, then};
 use crate::evidence::controllers::METADATA_TOPIC;
 use crate::ignore::Field;
 use crate::keys;
 use crate::registry::{self, Kind};
+use crate::remedy::Remedy;
 use crate::volume::{Problem, Severity};
 
 /// The first findings of one kind, and the number of all.
@@ -98,7 +99,7 @@ impl Found<'_> {
         let kinds = grouped(self.findings.iter().map(|one| (one.kind.name, ())));
         Harm {
             kinds: kinds.into_iter().map(|(name, _)| name).collect(),
-            ..Harm::of(self.kind, tone, fact).repaired_by(steps)
+            ..self.kind.harm(tone, fact).repaired_by(steps)
         }
     }
 }
@@ -182,7 +183,7 @@ fn stalled(assessment: &Assessment) -> Option<Harm> {
         _ => None,
     })?;
     let fact = phrase(Noun::Group, &[quoted(group)].into(), true);
-    let harm = Harm::of(registry::CONSUMPTION_STOPPED, Tone::Error, [fact]);
+    let harm = registry::CONSUMPTION_STOPPED.harm(Tone::Error, [fact]);
     let harm = harm.repaired_by(vec![Remedy::CheckConsumers.step()]);
     Some(harm.described_if(assessment.headline.stalled_group().is_some()))
 }
@@ -208,7 +209,7 @@ fn down(
     ids.retain(|id| !running.clone().any(|own| own.broker() == Some(id)));
     let names = BTreeSet::from_iter(ids.iter().map(|id| shown(id)));
     let fact = phrase(Noun::Broker, &names, true);
-    let harm = Harm::of(registry::BROKER_NOT_BACK, Tone::Warning, [fact]);
+    let harm = registry::BROKER_NOT_BACK.harm(Tone::Warning, [fact]);
     let mut harm = harm.repaired_by(match &assessment.upgrade {
         Some(upgrade) => upgrade.steps(redaction.is_some()),
         None => vec![Remedy::CheckPods.step()],
@@ -217,11 +218,7 @@ fn down(
         assessment.summary.iter().any(|line| matches!(line, Line::UnfinishedRollout));
     if ids.is_empty() {
         let rollout = || {
-            Harm::of(
-                registry::ROLLOUT_UNFINISHED,
-                Tone::Warning,
-                [Line::UnfinishedRollout.message()],
-            )
+            registry::ROLLOUT_UNFINISHED.harm(Tone::Warning, [Line::UnfinishedRollout.message()])
         };
         return (assessment.headline == Headline::RollingOut).then(|| rollout().described_if(true));
     }

@@ -2,14 +2,15 @@
 
 use std::collections::BTreeSet;
 
+use orrery_measure::answer::{Step, then};
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::first_few;
 
-use crate::answer::{Remedy, Step, then};
 use crate::keys;
 use crate::registry::Id;
+use crate::remedy::Remedy;
 use crate::volume::Problem;
 
 /// An answer reads this many findings of each kind.

@@ -1,6 +1,6 @@
 //! Decides which tables of a report bear on its answer. The others are shown only on request.
 
-use crate::answer::Urgency;
+use orrery_measure::answer::Urgency;
 use serde::Serialize;
 
 use super::ReportAnswer;

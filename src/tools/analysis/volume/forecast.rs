@@ -5,6 +5,7 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use orrery_input::volume::Volume;
+use orrery_measure::answer::Step;
 use orrery_model::base::cast::usize_of;
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::assignment::{Assignment, Health};
@@ -14,11 +15,11 @@ use orrery_model::kaas::ownership::View;
 use orrery_model::protocol::rules::Rules;
 
 use super::Problem;
-use crate::answer::{MOVED_NAMED_MAX, Step, name_moved_groups};
 use crate::detectors::kaas::counts::distinct_brokers;
 use crate::evidence::groups::Group;
 use crate::keys;
 use crate::registry::{self, Kind};
+use crate::remedy::{MOVED_NAMED_MAX, name_moved_groups};
 use crate::verdict::{Redact, SAMPLE_MAX, listing};
 use crate::volume::report::LazyReport;
 

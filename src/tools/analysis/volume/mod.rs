@@ -5,7 +5,13 @@
 //! [`orrery_input`].
 
 pub(crate) mod forecast;
+mod notes;
 pub mod report;
+
+use orrery_measure::arguments::ArgumentError;
+use orrery_model::base::messages::Message;
+
+use crate::keys;
 
 pub use orrery_input::Repair;
 pub use orrery_input::policy::{LAYOUT, Layout, is_at_top, is_secret, may_open};
@@ -18,12 +24,33 @@ pub use crate::detectors::kaas::assignment::lint;
 pub use crate::detectors::kaas::list::KindSummary;
 pub use crate::problem::Problem;
 pub use crate::registry::Severity;
-pub use crate::wording::shell_word;
 pub use forecast::{RecomputeForecast, next_recompute};
+pub use notes::notes;
 
 /// Compares two volumes: which groups change coordinator, and why.
 pub mod diff {
     pub use crate::evidence::changes::volumes::LazyDiff;
     pub use crate::evidence::changes::volumes::is_older;
     pub use crate::evidence::changes::{DiffGaps, DiffTotals};
+}
+
+/// The `assignment.json` of a volume.
+///
+/// # Errors
+/// The file is missing or unreadable, or brokers would reject it.
+pub fn assignment_of(volume: &Volume) -> Result<&AssignmentFile, ArgumentError> {
+    match &volume.assignment {
+        Some(Content::Loaded(file)) => Ok(file),
+        Some(Content::Refused(error)) => Err(error.clone().into()),
+        Some(Content::Empty) => Err(Message::new(keys::JSON_EMPTY).into()),
+        Some(Content::Unreadable(problem)) => {
+            let message = Message::new(keys::REQUEST_ASSIGNMENT_UNREADABLE);
+            Err(message.with("reason", problem.as_str()).into())
+        }
+        Some(Content::Directory) => {
+            let message = Message::new(keys::REQUEST_ASSIGNMENT_UNREADABLE);
+            Err(message.with("reason", "directory").into())
+        }
+        None => Err(Message::new(keys::REQUEST_ASSIGNMENT_MISSING).into()),
+    }
 }

@@ -6,10 +6,10 @@ mod kaas;
 mod lab;
 mod observations;
 
-use orrery_analysis::answer::Metric;
 use orrery_diagnose::incident::{
     Cause, Detail, Facts, Fix, FixTrial, FixedReplay, Incident, Protocol, Run, advice,
 };
+use orrery_measure::answer::Metric;
 use orrery_model::base::cast::usize_of;
 use orrery_model::base::hash::xxh64;
 use orrery_model::base::messages::{Key, Locale, Message};

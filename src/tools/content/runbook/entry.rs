@@ -2,13 +2,13 @@
 
 use std::sync::LazyLock;
 
-use orrery_analysis::answer::{
-    CauseRemedy, Layout, Step, System, Target, Urgency, sentence, step_blocks, steps_of, then,
-    variables,
-};
 use orrery_analysis::registry::{self, Kind, RequiredInput};
+use orrery_analysis::remedy::{CauseRemedy, steps_of};
 use orrery_diagnose::incident::{Cause, procedures, steps_of_entry};
 use orrery_input::log::{KafkaError, Program};
+use orrery_measure::answer::{
+    Layout, Step, System, Target, Urgency, sentence, step_blocks, then, variables,
+};
 use orrery_model::base::doc::{Block, Style, apart};
 use orrery_model::base::messages::{Catalogue, Key, Locale, Message};
 use orrery_scenario::Flavor;

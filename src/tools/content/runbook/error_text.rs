@@ -2,8 +2,8 @@
 
 use std::cmp::Reverse;
 
-use orrery_analysis::answer::System;
 use orrery_input::log::{KafkaError, errors_named_in};
+use orrery_measure::answer::System;
 use orrery_model::base::messages::Locale;
 
 use super::{RunbookEntry, paragraphs};

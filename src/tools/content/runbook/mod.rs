@@ -8,7 +8,7 @@ pub(crate) mod remedies;
 mod symptoms;
 mod terms;
 
-use orrery_analysis::answer::System;
+use orrery_measure::answer::System;
 use orrery_model::base::messages::Locale;
 
 use self::entry::entries;

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use bm25::{Embedder, EmbedderBuilder, Scorer, Tokenizer};
-use orrery_analysis::answer::System;
+use orrery_measure::answer::System;
 use orrery_model::base::collect::grouped;
 use orrery_model::base::messages::Locale;
 

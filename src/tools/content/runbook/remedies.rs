@@ -1,12 +1,13 @@
 //! The steps of the entries that no answer has: tasks on a group, kaas' alerts and lessons.
 
-use orrery_analysis::answer::Action::{
+use orrery_analysis::remedy::Action::{
     DeleteOffsets, ExportGroup, Group, Members, Nothing, PlanRestart, PrintOffsets, Reset,
     Snapshot, SnapshotOfKafka,
 };
-use orrery_analysis::answer::Operation::{Follow, Or, Run, Say};
-use orrery_analysis::answer::{Procedure, ResetTo, Step, procedure, shared, steps_of};
+use orrery_analysis::remedy::Operation::{Follow, Or, Run, Say};
+use orrery_analysis::remedy::{Procedure, shared, steps_of};
 use orrery_diagnose::incident::heading;
+use orrery_measure::answer::{ResetTo, Step, procedure};
 use orrery_model::base::messages::Key;
 use orrery_scenario::Flavor;
 

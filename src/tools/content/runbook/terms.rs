@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use frostem::{Algorithm, Stemmer};
-use orrery_analysis::answer::System;
+use orrery_measure::answer::System;
 use orrery_model::base::lookup::Lookup;
 use orrery_model::protocol::version::Version;
 

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use orrery_analysis::ownership::{Ownership, Workload};
 use orrery_content::{Drill, LabDrill};
 use orrery_diagnose::incident::Cause;
+use orrery_measure::ownership::{Ownership, Workload};
 use orrery_model::base::messages::Locale;
 use orrery_scenario::{self as scenario, Playback};
 use orrery_session::Session;

@@ -1,9 +1,9 @@
 //! The drills on kaas' real incidents: their evidence, and what each order of actions leads to.
 
-use orrery_analysis::answer::Command;
 use orrery_content::DrillAction::{self, *};
 use orrery_content::{KaasCause, KaasDrill, runbook};
 use orrery_input::log::{Program, Scanner, Store};
+use orrery_measure::answer::Command;
 use orrery_model::base::messages::Locale;
 use orrery_scenario::{self as scenario, Outcome};
 use orrery_testing::golden;

@@ -2,10 +2,10 @@
 
 use std::sync::LazyLock;
 
-use orrery_analysis::answer::System;
 use orrery_analysis::registry;
 use orrery_content::{lessons, runbook};
 use orrery_diagnose::incident::{Cause, Detail, Facts, advice};
+use orrery_measure::answer::System;
 use orrery_model::base::messages::{Catalogue, Locale};
 use regex::Regex;
 

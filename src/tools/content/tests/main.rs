@@ -20,8 +20,8 @@ mod lossless_advice;
 mod runbook;
 mod runbook_search;
 
-use orrery_analysis::answer::{Step, Target, sections};
 use orrery_content::runbook;
+use orrery_measure::answer::{Step, Target, sections};
 use orrery_model::base::messages::Locale;
 
 /// Each step of an entry of the runbook as one paragraph, under its heading.

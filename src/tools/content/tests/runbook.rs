@@ -1,10 +1,10 @@
 //! Looks up real errors in the runbook, and generates docs/reference/ONCALL*.md; `ORRERY_BLESS=1` rewrites them.
 
 use indexmap::IndexMap;
-use orrery_analysis::answer::System;
 use orrery_analysis::registry;
 use orrery_content::{RunbookEntry, Scope, lessons, runbook, search_runbook};
 use orrery_diagnose::incident::Cause;
+use orrery_measure::answer::System;
 use orrery_model::base::doc::Block;
 use orrery_model::base::markdown;
 use orrery_model::base::messages::Locale;

@@ -1,7 +1,7 @@
 //! Looks up the words of alerts and of engineers in the runbook.
 
-use orrery_analysis::answer::System;
 use orrery_content::{Drill, KaasDrill, Scope, course, search_runbook};
+use orrery_measure::answer::System;
 use orrery_model::base::messages::Locale;
 use orrery_testing::{read, tests};
 use serde::Deserialize;

@@ -1,6 +1,6 @@
 //! Lays a diagnosis out, for the command and for Markdown.
 
-use orrery_analysis::answer::{Answer, Layout};
+use orrery_measure::answer::{Answer, Layout};
 use orrery_model::base::doc::{Block, Style, apart, as_section};
 use orrery_model::base::list::List;
 use orrery_model::base::markdown;
@@ -49,7 +49,7 @@ impl Investigation {
                     .flat_map(|replay| as_section(replay.answer().blocks(layout, None))),
             );
             own.extend(
-                is_brief.then(|| layout.withheld(orrery_analysis::keys::ANSWER_OTHER_REPAIRS)),
+                is_brief.then(|| layout.withheld(orrery_measure::keys::ANSWER_OTHER_REPAIRS)),
             );
             blocks.extend(if rank == 0 { own } else { as_section(own) });
         }

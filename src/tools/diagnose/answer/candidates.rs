@@ -1,6 +1,7 @@
 //! The causes to check when the lines make none certain, each with what confirms it.
 
-use orrery_analysis::answer::{CauseRemedy, Target};
+use orrery_analysis::remedy::CauseRemedy;
+use orrery_measure::answer::Target;
 use orrery_model::base::messages::{Key, Message};
 
 use crate::incident::{Cause, ClientLibrary, Facts};

@@ -3,7 +3,8 @@
 //! Input that was not read can hide a worse fault, so it always counts. Input that was read but not
 //! understood counts unless a line states the cause.
 
-use orrery_analysis::answer::{Answer, CauseRemedy};
+use orrery_analysis::remedy::CauseRemedy;
+use orrery_measure::answer::Answer;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::first_few;

@@ -9,9 +9,8 @@ mod snapshots;
 mod steps;
 mod values;
 
-use orrery_analysis::answer::{Answer, CauseRemedy, Harm, Tone, Urgency, sentence, then};
-use orrery_analysis::judge::GateStatus;
-use orrery_analysis::registry::Stage;
+use orrery_analysis::remedy::CauseRemedy;
+use orrery_measure::answer::{Answer, GateStatus, Harm, Stage, Tone, Urgency, sentence, then};
 use orrery_model::base::collect::grouped;
 use orrery_model::base::duration::approximate;
 use orrery_model::base::messages::Message;

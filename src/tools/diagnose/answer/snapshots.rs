@@ -3,7 +3,7 @@
 //! It also gives the urgency and the reason if it shows the most important cause. Without any cause, it does so if
 //! it needs action now, or if no other input shows trouble.
 
-use orrery_analysis::answer::{Answer, Harm, Urgency, then};
+use orrery_measure::answer::{Answer, Harm, Urgency, then};
 use orrery_model::base::messages::Message;
 
 use crate::{DiagnosedCause, Investigation, Role, keys};

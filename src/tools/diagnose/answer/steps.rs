@@ -1,6 +1,7 @@
 //! Puts the advice for a cause in the order in which to follow it.
 
-use orrery_analysis::answer::{CauseRemedy, Step};
+use orrery_analysis::remedy::CauseRemedy;
+use orrery_measure::answer::Step;
 use orrery_model::base::messages::Message;
 
 use super::{candidates, values};

@@ -1,6 +1,7 @@
 //! The values of settings that follow from the time between two polls or heartbeats.
 
-use orrery_analysis::answer::{CauseRemedy, Command};
+use orrery_analysis::remedy::CauseRemedy;
+use orrery_measure::answer::Command;
 use orrery_model::base::duration::seconds;
 use orrery_model::base::messages::{Key, Message};
 

@@ -1,6 +1,7 @@
 //! Joins a remedy with the remarks, the method and the precautions that belong to it.
 
-use orrery_analysis::answer::{CauseRemedy, Command, Target};
+use orrery_analysis::remedy::CauseRemedy;
+use orrery_measure::answer::{Command, Target};
 use orrery_scenario::Flavor;
 
 use super::instruction::Purpose::{

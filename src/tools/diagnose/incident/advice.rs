@@ -1,8 +1,7 @@
 //! What to do about each cause, by client library, group protocol and system.
 
-use orrery_analysis::answer::{
-    CauseRemedy, Command, ResetTo, Shell, Target, Variable, steps_of, then,
-};
+use orrery_analysis::remedy::{CauseRemedy, steps_of};
+use orrery_measure::answer::{Command, ResetTo, Shell, Target, Variable, then};
 use orrery_model::base::messages::{Key, Message};
 use orrery_scenario::Flavor;
 

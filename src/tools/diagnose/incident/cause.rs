@@ -1,7 +1,7 @@
 //! The causes of incidents.
 
-use orrery_analysis::answer::{System, Target};
 use orrery_analysis::registry::Kind;
+use orrery_measure::answer::{System, Target};
 use orrery_model::base::messages::Message;
 use orrery_scenario::Flavor;
 use serde::Serialize;

@@ -1,7 +1,7 @@
 //! The answer to a replay: what the fault costs, and what the fix changes for better or worse.
 
-use orrery_analysis::answer::{Amount, Answer, Costs, Side, Tone, Worse, then};
-use orrery_analysis::experiment::{Column, Metric, Table, Trace};
+use orrery_measure::answer::{Amount, Answer, Costs, Side, Tone, Worse, then};
+use orrery_measure::experiment::{Column, Metric, Table, Trace};
 use orrery_model::base::messages::Message;
 
 use super::{FixTrial, Reproduction, introduction};

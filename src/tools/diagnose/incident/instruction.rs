@@ -1,7 +1,8 @@
 //! A remedy as the catalogue lists it: when it applies, and how it relates to the other remedies.
 
 use Condition::{NoVariant, Not, Variant};
-use orrery_analysis::answer::{Procedure, ResetTo};
+use orrery_analysis::remedy::Procedure;
+use orrery_measure::answer::ResetTo;
 use orrery_model::base::messages::Key;
 use orrery_scenario::Flavor;
 

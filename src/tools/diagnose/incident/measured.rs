@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use orrery_analysis::experiment::Trace;
+use orrery_measure::experiment::Trace;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_model::localize_fields;

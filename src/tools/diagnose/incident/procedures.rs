@@ -2,7 +2,8 @@
 //!
 //! A diagnosis knows its system, client and variant. The runbook does not, so it has a list of steps for each.
 
-use orrery_analysis::answer::{CauseRemedy, Step, Target, procedure};
+use orrery_analysis::remedy::CauseRemedy;
+use orrery_measure::answer::{Step, Target, procedure};
 use orrery_model::base::messages::Message;
 use orrery_scenario::Flavor;
 

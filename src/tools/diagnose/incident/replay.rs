@@ -1,6 +1,6 @@
 //! Replays an incident without and with a fix, and compares the result with the facts.
 
-use orrery_analysis::experiment::{Metric, Table, Trace};
+use orrery_measure::experiment::{Metric, Table, Trace};
 use orrery_model::base::messages::{Key, Message};
 use serde_json::Value;
 

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use orrery_analysis::experiment::Trace;
-use orrery_analysis::ownership::disruption::Disruption;
-use orrery_analysis::ownership::{Ownership, RecordCounts, Workload};
+use orrery_measure::experiment::Trace;
+use orrery_measure::ownership::disruption::Disruption;
+use orrery_measure::ownership::{Ownership, RecordCounts, Workload};
 use orrery_model::base::duration;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;

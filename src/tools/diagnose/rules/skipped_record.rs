@@ -3,8 +3,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use orrery_analysis::answer::then;
 use orrery_input::log::{Kind, Signal};
+use orrery_measure::answer::then;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 

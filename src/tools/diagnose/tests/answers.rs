@@ -1,10 +1,10 @@
 //! The answer to a diagnosis, and to a replay.
 
-use orrery_analysis::answer::{Answer, Step, Target, Tone, Urgency, sections};
 use orrery_diagnose::activity::State;
 use orrery_diagnose::incident::{Cause, ClientLibrary, Detail, Facts, Reproduction, advice};
 use orrery_diagnose::{Confidence, DiagnosedCause, Options};
 use orrery_input::log::client_of;
+use orrery_measure::answer::{Answer, Step, Target, Tone, Urgency, sections};
 use orrery_model::base::messages::{Locale, Message};
 use orrery_scenario::Flavor;
 
@@ -263,7 +263,7 @@ fn a_fix_names_its_value_and_does_not_hide_that_stalled_time_rises() {
     assert!(answer.limits[0].text().contains("do not copy it"));
     // The consumer has 2 partitions and does not poll for 400 s. Without the fix it leaves after about 300 s.
     let mut rows = answer.costs.rows.iter();
-    let stalled = rows.find(|row| row.metric == orrery_analysis::answer::Metric::Stalled);
+    let stalled = rows.find(|row| row.metric == orrery_measure::answer::Metric::Stalled);
     assert_eq!(texts(&Vec::from_iter(stalled.unwrap().texts().cloned())), ["603", "800"]);
 }
 

@@ -1,8 +1,8 @@
 //! The application's own lines, beside those of a working consumer.
 
-use orrery_analysis::answer::Urgency;
 use orrery_diagnose::{Report, Status};
 use orrery_input::log::kafka_errors;
+use orrery_measure::answer::Urgency;
 use orrery_model::base::messages::Locale;
 
 use super::{diagnose, outline};

@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use orrery_analysis::answer::Answer;
 use orrery_analysis::difference::{Compared, Request};
 use orrery_analysis::evidence::{Evidence, Snapshot};
 use orrery_analysis::guard::{Contents, Guard};
@@ -18,6 +17,7 @@ use orrery_diagnose::{Inputs, Options};
 use orrery_input::copy::Extras;
 use orrery_input::tables::Tables;
 use orrery_input::volume::Volume;
+use orrery_measure::answer::Answer;
 use orrery_model::base::json;
 use orrery_model::base::messages::Locale;
 use orrery_testing::random::{Random, every_seed};

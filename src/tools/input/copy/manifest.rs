@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use orrery_measure::answer::Source;
 use orrery_model::base::cast::{u32_of, u64_of};
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
@@ -68,27 +69,6 @@ impl Pod {
         let (uid, count) = self.instance.rsplit_once('/')?;
         Some((uid, count.parse().ok()?))
     }
-}
-
-/// The cluster from which a copy was taken. A command must quote these values.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
-#[serde(tag = "system", rename_all = "lowercase", rename_all_fields = "camelCase")]
-pub enum Source {
-    Kaas {
-        release: String,
-        namespace: Option<String>,
-        context: Option<String>,
-        state_directory: String,
-        /// `None` in a copy from before 0.6.0, which needed the name `RELEASE-kaas`.
-        stateful_set: Option<String>,
-    },
-    Kafka {
-        bootstrap_server: String,
-        command_config: Option<String>,
-        script_directory: Option<String>,
-        script_ending: String,
-        used_exec: bool,
-    },
 }
 
 /// One call of a tool.
@@ -202,7 +182,7 @@ impl Manifest {
             .filter(|(id, _)| self.healthz.as_ref().is_some_and(|all| !all.contains_key(*id)));
         Extras {
             calls: calls.into_iter().flatten().collect(),
-            source: self.source.clone().checked(),
+            source: checked(self.source.clone()),
             time: times.max_by_key(|time| time.unix_ms()),
             pods: self.pods.clone(),
             recorded_version: self.recorded_version,
@@ -221,38 +201,32 @@ impl Manifest {
     }
 }
 
-impl Source {
-    /// Drops what could choose a program. `None` if a value could act as an option or end a line.
-    fn checked(mut self) -> Option<Self> {
-        let values = match &mut self {
-            Self::Kaas { release, namespace, context, state_directory, stateful_set } => {
-                vec![
-                    Some(release),
-                    namespace.as_mut(),
-                    context.as_mut(),
-                    Some(state_directory),
-                    stateful_set.as_mut(),
-                ]
+/// Drops what could choose a program. `None` if a value could act as an option or end a line.
+fn checked(mut source: Source) -> Option<Source> {
+    let values = match &mut source {
+        Source::Kaas { release, namespace, context, state_directory, stateful_set } => {
+            vec![
+                Some(release),
+                namespace.as_mut(),
+                context.as_mut(),
+                Some(state_directory),
+                stateful_set.as_mut(),
+            ]
+        }
+        Source::Kafka {
+            bootstrap_server, command_config, script_directory, script_ending, ..
+        } => {
+            script_directory.take_if(|path| !SCRIPT_DIRECTORIES.contains(&path.as_str()));
+            if !SCRIPT_ENDINGS.contains(&script_ending.as_str()) {
+                return None;
             }
-            Self::Kafka {
-                bootstrap_server,
-                command_config,
-                script_directory,
-                script_ending,
-                ..
-            } => {
-                script_directory.take_if(|path| !SCRIPT_DIRECTORIES.contains(&path.as_str()));
-                if !SCRIPT_ENDINGS.contains(&script_ending.as_str()) {
-                    return None;
-                }
-                vec![Some(bootstrap_server), command_config.as_mut()]
-            }
-        };
-        let is_plain = |value: &mut String| {
-            !value.is_empty() && !value.starts_with('-') && !value.contains(char::is_control)
-        };
-        values.into_iter().flatten().all(is_plain).then_some(self)
-    }
+            vec![Some(bootstrap_server), command_config.as_mut()]
+        }
+    };
+    let is_plain = |value: &mut String| {
+        !value.is_empty() && !value.starts_with('-') && !value.contains(char::is_control)
+    };
+    values.into_iter().flatten().all(is_plain).then_some(source)
 }
 
 fn folder(path: &str) -> &str {

@@ -11,6 +11,7 @@ mod share;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use orrery_measure::answer::{Source, Target, is_withheld};
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::split_number;
 use orrery_model::base::time::WallTime;
@@ -18,12 +19,12 @@ use orrery_model::protocol::version::Version;
 
 pub use self::calls::{Call, Tool};
 pub(crate) use self::manifest::Manifest;
-pub use self::manifest::{Healthz, MANIFEST, Pod, Source, is_manifest};
+pub use self::manifest::{Healthz, MANIFEST, Pod, is_manifest};
 pub use self::rollout::Rollout;
 pub use self::search::Search;
 pub(crate) use self::settings::is_anonymous;
 pub use self::settings::{BrokerSettings, broker_settings, without_node_addresses};
-pub use self::share::{is_withheld, shared};
+pub use self::share::shared;
 use crate::detect::is_archive_name;
 use crate::keys;
 use crate::tables::{Group, Location, OffsetsPartition, OffsetsTopic, Quorum, QuorumFailure};
@@ -80,6 +81,25 @@ pub struct Extras {
 }
 
 impl Extras {
+    /// The cluster of the last of these copies that names one.
+    #[must_use]
+    pub fn target_of(copies: &[&Self], paths: Vec<String>, ignore: Vec<String>) -> Target {
+        let source = copies.iter().rev().find_map(|extras| extras.source.clone());
+        Target {
+            source,
+            paths,
+            ignore,
+            given_version: copies.last().and_then(|extras| extras.named_version()),
+            asks_for_namespace: false,
+        }
+    }
+
+    /// The cluster from which the copy was taken.
+    #[must_use]
+    pub fn target(&self) -> Target {
+        Self::target_of(&[self], Vec::new(), Vec::new())
+    }
+
     /// The release of the brokers whose images do not show one. One option cannot describe both sides of an upgrade, so the recorded one wins.
     #[must_use]
     pub fn named_version(&self) -> Option<Version> {

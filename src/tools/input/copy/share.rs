@@ -2,6 +2,7 @@
 //!
 //! Its reader needs the same verdict, but no host and nothing that leads a command to the cluster.
 
+use orrery_measure::answer::WITHHELD;
 use serde_json::{Map, Value};
 
 use super::manifest::SCRIPT_DIRECTORIES;
@@ -11,15 +12,6 @@ use crate::policy::may_open;
 use crate::tables::{HostMasks, Tables};
 use crate::text::BYTE_ORDER_MARK;
 use crate::volume::File;
-
-/// Starts a value that was withheld. No namespace or address can start so, and a command that has one fails.
-const WITHHELD: &str = "(withheld ";
-
-/// Whether a value of a [`Source`](super::Source) only stands for one that was not shared.
-#[must_use]
-pub fn is_withheld(value: &str) -> bool {
-    value.starts_with(WITHHELD)
-}
 
 /// The files of one snapshot, or of two that are compared, as others may see them.
 #[must_use]

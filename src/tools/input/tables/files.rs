@@ -2,10 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use orrery_measure::answer::Source;
+
 use super::QuorumFailure;
 use super::interruption::is_only_interruption;
 use super::lines::{is_group_list, is_table, time};
-use crate::copy::{Manifest, Source, is_manifest, plain_name};
+use crate::copy::{Manifest, is_manifest, plain_name};
 use crate::policy::is_secret;
 use crate::text::is_notice;
 

@@ -34,7 +34,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU32;
 use std::sync::Arc;
 
+use orrery_measure::arguments::{ArgumentError, Problem};
 use orrery_model::base::cast::usize_of;
+use orrery_model::base::json::Pos;
 use orrery_model::base::messages::Message;
 use orrery_model::protocol::api::offsets_topic::{
     OFFSETS_PARTITIONS, OFFSETS_TOPIC, partition_for,
@@ -121,6 +123,19 @@ pub struct TableError {
     pub at: Location,
     /// What is wrong with it. It quotes no names, so it needs no redaction.
     pub reason: Message,
+}
+
+impl From<TableError> for ArgumentError {
+    fn from(error: TableError) -> Self {
+        let line = error.at.line;
+        Self {
+            problems: vec![Problem {
+                message: error.reason,
+                path: None,
+                at: Some(Pos { line, column: 1 }),
+            }],
+        }
+    }
 }
 
 impl Tables {

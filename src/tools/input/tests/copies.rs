@@ -3,10 +3,11 @@
 use std::collections::BTreeMap;
 
 use orrery_input::archive::{Limits, Problem};
-use orrery_input::copy::{Extras, MANIFEST, Source};
+use orrery_input::copy::{Extras, MANIFEST};
 use orrery_input::tables::{Tables, ToolOutput, may_hold_tables};
 use orrery_input::volume::{Gap, Volume};
 use orrery_input::{InputError, open, open_stream, open_unless_logs};
+use orrery_measure::answer::Source;
 use orrery_model::base::messages::Locale;
 
 use crate::archives::{gzip, zip};

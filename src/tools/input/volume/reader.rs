@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use orrery_measure::answer::Source;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::limits::VOLUME_OFFSETS_MAX;
 use orrery_model::base::messages::{Locale, Message};
@@ -11,12 +12,11 @@ use orrery_model::kaas::files::ASSIGNMENT;
 use super::decode::{content, group_file};
 use super::paths::{components, find_root};
 use super::{AssignmentFile, Content, File, FileKind, FileView, Volume};
-use crate::Repair;
-use crate::copy::{Extras, MANIFEST, Manifest, Source};
+use crate::copy::{Extras, MANIFEST, Manifest};
 use crate::detect::is_archive_name;
-use crate::keys;
 use crate::policy::{LAYOUT, ROOT_DIR};
 use crate::text::without_notices;
+use crate::{Repair, keys};
 
 /// Builds a [`Volume`] one file at a time, so that a caller need not hold every text in memory and
 /// can yield between files.

@@ -1,6 +1,6 @@
 //! Checks and applies the steps that a user gives to a running lab.
 
-use orrery_analysis::arguments::ArgumentError;
+use orrery_measure::arguments::ArgumentError;
 use orrery_model::base::json::Json;
 use orrery_model::base::messages::Message;
 use orrery_scenario::RECORDED_PREFIX;

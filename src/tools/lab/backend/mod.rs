@@ -7,7 +7,7 @@ mod topic_limits;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 
-use orrery_analysis::arguments::ArgumentError;
+use orrery_measure::arguments::ArgumentError;
 use orrery_model::base::cast::{u64_of, usize_of};
 use orrery_model::base::error::ModelError;
 use orrery_model::base::json::Json;

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use bytes::Buf;
-use orrery_analysis::ownership::Consumption;
 use orrery_lab::{Conditions, Fault, GroupReport, Lab, ProblemCode, Status};
+use orrery_measure::ownership::Consumption;
 use orrery_session::Follower;
 
 use super::records::{batch, fetch, produce};

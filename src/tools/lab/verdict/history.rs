@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
-use orrery_analysis::ownership::{Consumption, Observed, ObservedMember, ObservedRow};
+use orrery_measure::ownership::{Consumption, Observed, ObservedMember, ObservedRow};
 use orrery_model::base::time::Millis;
 
 use super::group::Group;

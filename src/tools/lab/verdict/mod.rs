@@ -13,7 +13,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::sync::Arc;
 
-use orrery_analysis::ownership::Observed;
+use orrery_measure::ownership::Observed;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
 use orrery_model::protocol::api::consumer_group::GroupType;

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use orrery_analysis::evidence::coverage::Coverage;
-use orrery_analysis::judge::GateStatus;
+use orrery_measure::answer::GateStatus;
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::duration::tenths;
 use orrery_model::base::json::{quoted, shortened};

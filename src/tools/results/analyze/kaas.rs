@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use orrery_analysis::answer::Target;
 use orrery_analysis::redact::Redaction;
 use orrery_analysis::verdict::Redact;
 use orrery_analysis::volume::report::{
@@ -102,7 +101,7 @@ pub(super) fn report(
         pseudonyms: options.redact.then_some(keys::ANALYZE_REDACTED),
         tables: layout::kaas::tables(report.clone(), groups.clone()),
     };
-    let target = Target::of(snapshot.extras()).unless_redacted(options.redact);
+    let target = snapshot.extras().target().unless_redacted(options.redact);
     Ok(KaasReport {
         system: Flavor::Kaas,
         assessment: Assessment::new(

@@ -4,7 +4,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::mem::take;
 use std::rc::Rc;
 
-use orrery_analysis::answer::Target;
 use orrery_analysis::problem::Problem;
 use orrery_analysis::tables::{Analysis, BrokerReport, GroupReport, Lag, Totals};
 use orrery_analysis::volume::report::OffsetReport;
@@ -104,7 +103,7 @@ pub(super) fn report(
         assessment: Assessment::new(
             (judged, report.verdict.clone()),
             || analysis.problems(),
-            Target::of(extras),
+            extras.target(),
             details,
             &options,
         ),

@@ -5,12 +5,12 @@ mod kafka;
 
 use std::num::NonZeroU32;
 
-use orrery_analysis::answer::Target;
 use orrery_analysis::guard::Contents;
-use orrery_analysis::ignore::{Ignore, Ignored};
+use orrery_analysis::ignore::{Ignore, Ignored, accepting};
 use orrery_analysis::judge::Gate;
 use orrery_analysis::problem::{Finding, Problem};
 use orrery_analysis::verdict::{Conditions, Judged, Verdict};
+use orrery_measure::answer::Target;
 use orrery_model::base::list::List;
 use orrery_model::base::messages::Locale;
 use orrery_model::base::time::WallTime;
@@ -100,7 +100,7 @@ impl Assessment {
         let mut found = judged.found.clone();
         found.answer = found.answer.at(target);
         if !options.redact {
-            found.answer = found.answer.accepting(&judged.culprits(problems));
+            found.answer = accepting(found.answer, &judged.culprits(problems));
         }
         let (described, relevant) = (found.finding.as_ref().map(|one| one.kind), found.tables());
         Self {

@@ -1,9 +1,9 @@
 //! The document of a comparison.
 
-use orrery_analysis::answer::{Answer, Layout, count};
 use orrery_analysis::difference::{GroupTrend, OffsetChange, ProblemReport};
 use orrery_analysis::problem::Standing;
 use orrery_analysis::registry::{OFFSET_LOST, OFFSET_RESET};
+use orrery_measure::answer::{Answer, Layout, count};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::doc::{Block, Doc, Style, apart};
 use orrery_model::base::list::List;

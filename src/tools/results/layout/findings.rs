@@ -4,9 +4,9 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use orrery_analysis::answer::{Answer, Layout, Step, Target, step_blocks, variables};
 use orrery_analysis::problem::Problem;
 use orrery_analysis::registry::Severity;
+use orrery_measure::answer::{Answer, Layout, Step, Target, step_blocks, variables};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::doc::{Block, Doc, Style, as_section};
 use orrery_model::base::list::List;

@@ -1,10 +1,10 @@
 //! The tables of a volume, and the explanation of one of its groups.
 
-use orrery_analysis::answer::{Layout, count};
-use orrery_analysis::explain::Explanation;
 use orrery_analysis::registry::ENTRY_WITHOUT_OFFSETS_FILE;
 use orrery_analysis::verdict::Table;
 use orrery_analysis::volume::report::{GroupReport, Report};
+use orrery_measure::answer::{Layout, count};
+use orrery_measure::explain::Explanation;
 use orrery_model::base::doc::Block;
 use orrery_model::base::list::List;
 use orrery_model::base::messages::Message;

@@ -1,8 +1,8 @@
 //! The tables of an Apache Kafka cluster.
 
-use orrery_analysis::answer::{Layout, count};
 use orrery_analysis::tables::{BrokerReport, GroupReport, Lag};
 use orrery_analysis::verdict::Table;
+use orrery_measure::answer::{Layout, count};
 use orrery_model::base::doc::{Block, Style};
 use orrery_model::base::list::List;
 use orrery_model::base::messages::{Key, Message};

@@ -1,8 +1,9 @@
 //! The document of a plan.
 
-use orrery_analysis::answer::{Answer, Layout, count};
-use orrery_analysis::plan::impact::Amount;
-use orrery_analysis::plan::{Load, Plan, Rollout};
+use orrery_analysis::plan::Rollout;
+use orrery_measure::answer::{Answer, Layout, count};
+use orrery_measure::plan::impact::Amount;
+use orrery_measure::plan::{Load, Plan};
 use orrery_model::base::doc::{Block, Style};
 use orrery_model::base::list::List;
 use orrery_model::base::messages::{Message, grouped};

@@ -1,9 +1,9 @@
 //! The document of an analysis.
 
-use orrery_analysis::answer::{Answer, Layout};
 use orrery_analysis::problem::Problem;
 use orrery_analysis::registry::{Kind, Severity};
 use orrery_analysis::verdict::Table;
+use orrery_measure::answer::{Answer, Layout};
 use orrery_model::base::doc::{Block, Doc, Style, apart};
 use orrery_model::base::list::List;
 use orrery_model::base::messages::{Key, Message};

@@ -3,8 +3,8 @@
 use std::any::TypeId;
 use std::collections::BTreeMap;
 
-use orrery_analysis::answer::{Metric, System};
 use orrery_analysis::registry::findings_in;
+use orrery_measure::answer::{Metric, System};
 use orrery_model::assignor::{self, Assignor, Exception, Why};
 use orrery_model::protocol::event::{ClusterEvent, EventName};
 use orrery_model::protocol::rules::RuleId;

@@ -1,8 +1,8 @@
 //! The figures on the page as one image, with the answer around them.
 
 use gloo::utils::document_element;
-use orrery_analysis::answer::{Answer, Tone, value};
 use orrery_figure::{Palette, Sheet};
+use orrery_measure::answer::{Answer, Tone, value};
 use orrery_model::protocol::version::Version;
 use web_sys::Element;
 

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use orrery_analysis::ownership::Workload;
+use orrery_measure::ownership::Workload;
 use orrery_session::Edit;
 use web_sys::Element;
 use yew::prelude::*;

@@ -1,7 +1,7 @@
 //! The Cluster view's options in the route.
 
-use orrery_analysis::ownership::Workload;
 pub use orrery_figure::cluster::Density;
+use orrery_measure::ownership::Workload;
 use orrery_session::Variation;
 use serde::de::{DeserializeOwned, value};
 use serde::{Deserialize, Serialize};

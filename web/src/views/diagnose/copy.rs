@@ -2,9 +2,9 @@
 
 use std::cell::Cell;
 
-use orrery_analysis::answer::{Command, Urgency};
 use orrery_figure as figure;
 use orrery_figure::Subject;
+use orrery_measure::answer::{Command, Urgency};
 use yew::prelude::*;
 
 use super::examined::{Examined, Source, use_examined};

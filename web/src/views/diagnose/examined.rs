@@ -1,12 +1,12 @@
 //! One copy of a cluster of either system, judged without the findings that the user has accepted.
 
-use orrery_analysis::answer::Step;
-use orrery_analysis::answer::Target;
 use orrery_analysis::ignore::Ignore;
 use orrery_analysis::overview::Overview;
 use orrery_analysis::tables::Analysis;
 use orrery_analysis::volume::Problem;
 use orrery_analysis::volume::report::{LazyReport, ReportAnswer};
+use orrery_input::copy::Extras;
+use orrery_measure::answer::Step;
 use yew::prelude::*;
 
 use super::accepted::{Accepted, use_accepted};
@@ -111,7 +111,7 @@ impl Examined {
                 (found, Same::new(overview), &opened.extras)
             }
         };
-        found.answer.target = Target::new(&[extras], Vec::new(), ignore.texts());
+        found.answer.target = Extras::target_of(&[extras], Vec::new(), ignore.texts());
         Self { source, list, found, overview, accepted, changed }
     }
 

@@ -1,6 +1,6 @@
 //! What the view shows until something has been opened.
 
-use orrery_analysis::answer::{Command, System};
+use orrery_measure::answer::{Command, System};
 use yew::prelude::*;
 
 use super::DiagnoseProps;

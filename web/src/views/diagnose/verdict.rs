@@ -1,7 +1,7 @@
 //! The answer of the Diagnose view without its remedy, for the other views.
 
-use orrery_analysis::answer::Answer;
 use orrery_analysis::overview::Diagnosed;
+use orrery_measure::answer::Answer;
 use yew::prelude::*;
 
 use super::examined::use_examined;

@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use orrery_analysis::ownership::{Ownership, Workload};
 use orrery_figure::Frame;
 use orrery_figure::chart::{self, Track};
+use orrery_measure::ownership::{Ownership, Workload};
 use yew::prelude::*;
 
 use crate::app::document::Document;

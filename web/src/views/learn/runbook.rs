@@ -1,9 +1,9 @@
 //! The runbook, searchable by symptom and error text.
 
-use orrery_analysis::answer::{Target, procedures};
 use orrery_content as content;
 use orrery_content::{RunbookEntry, RunbookMatches, Scope};
 use orrery_diagnose::without_secrets;
+use orrery_measure::answer::{Target, procedures};
 use yew::prelude::*;
 
 use super::opener;

@@ -1,8 +1,8 @@
 //! The exports of the tables of guarantees.
 
-use orrery_analysis::answer::{Layout, value};
 use orrery_figure::Palette;
 use orrery_figure::review::Image;
+use orrery_measure::answer::{Layout, value};
 use orrery_model::base::doc::Block;
 use orrery_model::base::markdown;
 use orrery_session::review::{Entry, Picture};

@@ -2,11 +2,11 @@
 
 mod rules;
 
-use orrery_analysis::ownership::{Ownership, Workload};
 use orrery_diagnose::incident::{Cause, FAULT_AT, Facts, replay};
 use orrery_figure::group::{self, GroupOptions, GroupState};
 use orrery_figure::records::{self, RecordOptions};
 use orrery_figure::{Figure, Frame, offsets};
+use orrery_measure::ownership::{Ownership, Workload};
 use orrery_model::base::messages::Locale;
 use orrery_model::client::Pause;
 use orrery_scenario::walkthrough::Step;

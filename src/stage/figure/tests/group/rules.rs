@@ -1,7 +1,7 @@
 //! The rules for the figures of one group.
 
-use orrery_analysis::ownership::{Consumption, Ownership};
 use orrery_figure::{Area, Element, Figure, Frame};
+use orrery_measure::ownership::{Consumption, Ownership};
 use orrery_session::PhaseKind;
 use strum::VariantArray;
 

@@ -1,7 +1,7 @@
 //! The answer, the chart and the playhead of one screen agree.
 
-use orrery_analysis::answer::Metric;
 use orrery_figure::placement::{self, Track};
+use orrery_measure::answer::Metric;
 
 use super::WIDE;
 use super::axis::Axis;

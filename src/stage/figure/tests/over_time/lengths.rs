@@ -2,9 +2,9 @@
 
 use std::ops::Range;
 
-use orrery_analysis::ownership::{Consumption, Ownership, Row, Workload};
 use orrery_figure::chart::{self, Track};
 use orrery_figure::{Figure, Frame, Subject};
+use orrery_measure::ownership::{Consumption, Ownership, Row, Workload};
 use orrery_session::Run;
 
 use super::axis::{Axis, extents};

@@ -1,7 +1,7 @@
 //! The rules for the chart of who consumes each partition.
 
-use orrery_analysis::ownership::{Ownership, Workload};
 use orrery_figure::chart::{self, Track};
+use orrery_measure::ownership::{Ownership, Workload};
 use orrery_session::Run;
 
 use super::WIDE;

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::sync::Arc;
 
-use orrery_analysis::ownership::disruption::Rewind;
+use orrery_measure::ownership::disruption::Rewind;
 use orrery_model::base::collect::grouped;
 use orrery_model::base::time::Millis;
 use orrery_model::client::{GroupProtocol, OffsetReset};

@@ -20,7 +20,7 @@ mod turnover;
 mod waiting;
 mod what_if;
 
-pub use orrery_analysis::offset_rows::OffsetRow;
+pub use orrery_measure::offset_rows::OffsetRow;
 
 pub use activity::Activity;
 pub use activity::CoordinatorView;

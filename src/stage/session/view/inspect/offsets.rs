@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use orrery_analysis::offset_rows::{OffsetRow, memory_rows, offset_rows};
+use orrery_measure::offset_rows::{OffsetRow, memory_rows, offset_rows};
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 use orrery_model::kaas::cluster::{Caches, Cluster, Committer, GroupOffsets};

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use orrery_analysis::ownership::is_fenced;
+use orrery_measure::ownership::is_fenced;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;

@@ -73,7 +73,7 @@ fn hash_steps(view: &View, group: &str) -> Vec<Message> {
     let route = view.route(group);
     let id = |index: Option<u32>| brokers.id(index?);
     if let Some(highest) = id(route.coordinator).filter(|_| !view.has_slots()) {
-        return vec![Message::new(orrery_analysis::keys::EXPLAIN_SCORE).with("broker", highest)];
+        return vec![Message::new(orrery_measure::keys::EXPLAIN_SCORE).with("broker", highest)];
     }
     let (Some(slot), Some(preferred), Some(coordinator)) =
         (route.slot, id(route.preferred), id(route.coordinator))

@@ -1,12 +1,11 @@
 //! The single changes to a cluster that would move a group, and those that would not.
 
 use indexmap::IndexMap;
-use orrery_analysis::explain::{self, Change, Trial, TrialChange};
+use orrery_measure::explain;
+use orrery_measure::explain::{Change, Trial, TrialChange};
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kafka::cluster as kafka;
-use orrery_model::protocol::Cluster as _;
-use orrery_model::protocol::Elections;
-use orrery_model::protocol::Timer;
+use orrery_model::protocol::{Cluster as _, Elections, Timer};
 use orrery_model::sim::System;
 
 use super::coordinator::{FileStatus, coordinator_of, file_status};

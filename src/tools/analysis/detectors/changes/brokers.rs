@@ -4,15 +4,16 @@ use std::collections::BTreeSet;
 
 use orrery_input::copy::Extras;
 use orrery_input::tables::Tables;
+use orrery_measure::answer::Step;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::ownership::View;
 
-use crate::answer::{Remedy, Step};
 use crate::detectors::changes::change;
 use crate::evidence::replicas::Replicas;
 use crate::evidence::tally;
 use crate::ignore::Ignore;
 use crate::problem::{Detail, Problem, Standing};
+use crate::remedy::Remedy;
 use crate::wording::listed;
 use crate::{keys, registry};
 

@@ -38,11 +38,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use orrery_input::tables::{Group, Tables};
+use orrery_measure::answer::System;
 use orrery_model::base::duration;
 use orrery_model::base::json::quoted;
 
 use super::baseline::{Baseline, Pace};
-use crate::answer::{Remedy, System};
 use crate::evidence::LAG_MIN;
 use crate::evidence::changes::progress::{
     COMMIT_MS_MAX, Change, Flow, GroupPair, MARKER_LAG, Rows, WAITING_MIN, by_member, flow,
@@ -50,6 +50,7 @@ use crate::evidence::changes::progress::{
 };
 use crate::ignore::{Field, Subject};
 use crate::problem::{Detail, Problem, Standing};
+use crate::remedy::Remedy;
 use crate::wording::listed_partitions;
 use crate::{keys, registry};
 

@@ -7,7 +7,6 @@ use orrery_input::volume::Volume;
 use orrery_model::base::duration;
 use orrery_model::base::messages::Message;
 
-use crate::answer::Remedy;
 use crate::detectors::changes::groups_phrase;
 use crate::evidence::LAG_MIN;
 use crate::evidence::changes::progress::{
@@ -17,6 +16,7 @@ use crate::evidence::positions::{Positions, committed};
 use crate::evidence::replicas::Replicas;
 use crate::ignore::{Field, Ignore, Subject};
 use crate::problem::{Detail, Problem, Standing};
+use crate::remedy::Remedy;
 use crate::wording::listed_partitions;
 use crate::{keys, registry};
 

@@ -4,17 +4,18 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_input::copy::{Extras, without_node_addresses};
 use orrery_input::volume::Volume;
+use orrery_measure::answer::{Step, System, then};
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::collect::grouped;
 
 use super::change;
 use super::repairs::{awaits_election, of_brokers};
-use crate::answer::shared::{RESET_AND_REBUILD, RESET_RUNNING, RESET_STOPPED};
-use crate::answer::{Remedy, Step, System, steps_of, then};
 use crate::evidence::replicas::Replicas;
 use crate::evidence::settings::{Settings, cuts_replicas};
 use crate::ignore::Field;
 use crate::problem::{Detail, Problem, Standing};
+use crate::remedy::shared::{RESET_AND_REBUILD, RESET_RUNNING, RESET_STOPPED};
+use crate::remedy::{Remedy, steps_of};
 use crate::wording::{listed, listed_groups, unreachable_broker};
 use crate::{keys, registry};
 

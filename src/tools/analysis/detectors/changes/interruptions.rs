@@ -4,12 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use orrery_input::copy::Tool;
+use orrery_measure::answer::System;
 use orrery_model::base::cast::{u32_of, u64_of};
 use orrery_model::base::duration;
 use orrery_model::base::messages::Message;
 use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
 
-use crate::answer::System;
 use crate::detectors::changes::{TableFacts, places};
 use crate::evidence::changes::gaps::Sign;
 use crate::evidence::changes::interruptions::{Interruption, Interruptions};

@@ -4,12 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use orrery_input::copy::Extras;
+use orrery_measure::answer::{System, then};
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
 use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
 
 use super::repairs::of_brokers;
-use crate::answer::{Known, Remedy, System, shared, steps_of, then};
 use crate::detectors::changes::TableFacts;
 use crate::evidence::LAG_MIN;
 use crate::evidence::changes::deletions::Proof;
@@ -18,6 +18,7 @@ use crate::evidence::changes::topics::LostTopics;
 use crate::evidence::replicas::Replicas;
 use crate::ignore::{Field, Ignore, Subject};
 use crate::problem::{Detail, Problem, Standing};
+use crate::remedy::{Known, Remedy, shared, steps_of};
 use crate::wording::{listed, listed_partitions};
 use crate::{keys, registry};
 

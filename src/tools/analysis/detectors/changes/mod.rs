@@ -28,14 +28,14 @@ mod volumes;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use self::identity::FormerSettings;
 use orrery_input::copy::{Extras, Rollout};
 use orrery_input::tables::Tables;
+use orrery_measure::answer::sentence;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::localize_fields;
 use serde::Serialize;
 
-use crate::answer::sentence;
+use self::identity::FormerSettings;
 use crate::evidence::Snapshot;
 use crate::evidence::changes::counters::Counters;
 use crate::evidence::changes::deletions::Deletions;

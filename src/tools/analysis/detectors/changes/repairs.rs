@@ -1,7 +1,9 @@
 //! The repairs that begin by stopping a Kafka broker, because Kafka's own election would complete the harm.
 
-use crate::answer::{Known, Procedure, Remedy, Step};
+use orrery_measure::answer::Step;
+
 use crate::evidence::replicas::{Replicas, State};
+use crate::remedy::{Known, Procedure, Remedy};
 
 /// The steps for the first of the `brokers`, and one that names the others. `is_cut` says that their replicas lack records.
 pub fn of_brokers(

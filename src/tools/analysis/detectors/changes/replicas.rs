@@ -3,14 +3,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use orrery_measure::answer::Assigned;
 use orrery_model::base::cast::u32_of;
 
-use crate::answer::{Assigned, Remedy};
 use crate::detectors::changes::{TOPICS_NAMED_MAX, TableFacts};
 use crate::detectors::kafka::replication::{subject_of_replica, subject_of_replicas};
 use crate::evidence::replicas::{Partition, Replicas};
 use crate::ignore::{Field, Ignore, Subject};
 use crate::problem::{Detail, Problem, Standing};
+use crate::remedy::Remedy;
 use crate::wording::listed_partitions;
 use crate::{keys, registry};
 

@@ -1,11 +1,11 @@
 //! Finds a change of kaas' `StatefulSet` that Kubernetes has yet to finish.
 
 use orrery_input::copy::{Extras, Rollout};
+use orrery_measure::answer::counted;
 
 use super::Regressions;
 use crate::ignore::Ignore;
 use crate::problem::{Detail, Problem, Standing};
-use crate::wording::counted;
 use crate::{keys, registry};
 
 impl Regressions {

@@ -19,13 +19,13 @@ use orrery_model::base::messages::Message;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::ownership::View;
 
-use crate::answer::Remedy;
 use crate::detectors::changes::{Inputs, change};
 use crate::evidence::changes::offsets::OffsetDiff;
 use crate::evidence::changes::progress::COMMIT_MS_MAX;
 use crate::evidence::clock::Clock;
 use crate::ignore::Ignore;
 use crate::problem::{Problem, Standing};
+use crate::remedy::Remedy;
 use crate::wording::listed_groups;
 use crate::{keys, registry};
 

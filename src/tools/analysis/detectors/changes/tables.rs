@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use orrery_input::tables::Group;
+use orrery_measure::answer::{counted, sentence};
 use orrery_model::base::duration;
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
@@ -12,8 +13,6 @@ use super::{
     Consumption, Regressions, added, brokers, differing, findings, identity, interruptions, layout,
     logs, replicas, traffic,
 };
-use crate::answer::sentence;
-use crate::detectors;
 use crate::detectors::changes::{TableFacts, not_compared};
 use crate::detectors::kafka::{self, Input};
 use crate::evidence::changes::differences;
@@ -26,8 +25,8 @@ use crate::evidence::unchecked::{GroupData, Unchecked};
 use crate::evidence::{Snapshot, unseen};
 use crate::ignore::Ignore;
 use crate::problem::{Problem, Standing};
-use crate::wording::{counted, listed_groups};
-use crate::{keys, registry};
+use crate::wording::listed_groups;
+use crate::{detectors, keys, registry};
 
 impl Regressions {
     /// `consumption` has an item for each of the groups in `facts`.

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use orrery_input::copy::Extras;
 use orrery_input::volume::{Content, Volume};
+use orrery_measure::answer::{System, sentence};
 use orrery_model::base::cast::{u32_of, u64_of};
 use orrery_model::base::duration;
 use orrery_model::base::json::quoted;
@@ -15,7 +16,6 @@ use super::silence::{has_advanced, silent_brokers};
 use super::{
     Regressions, added, brokers, differing, findings, halted, identity, interruptions, layout, logs,
 };
-use crate::answer::{Known, Remedy, System, sentence};
 use crate::detectors::changes::{Inputs, change, groups_phrase, not_compared};
 use crate::detectors::kaas::rollback::WaitingUpgrade;
 use crate::evidence::changes::differences;
@@ -29,6 +29,7 @@ use crate::evidence::unchecked::Unchecked;
 use crate::evidence::{Snapshot, group_ids, version};
 use crate::ignore::{Field, Ignore, Subject};
 use crate::problem::{Problem, Standing};
+use crate::remedy::{Known, Remedy};
 use crate::wording::{listed, listed_groups};
 use crate::{detectors, keys, registry};
 

@@ -9,8 +9,8 @@ use orrery_model::kaas::ownership::View;
 use orrery_model::protocol::api::node_id;
 
 use super::rollback::WaitingUpgrade;
-use crate::answer::Remedy;
 use crate::problem::{Detail, Problem, Standing};
+use crate::remedy::Remedy;
 use crate::{keys, registry};
 
 pub fn states(volume: &Volume, view: Option<&View>, extras: &Extras) -> Vec<Problem> {

@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 
 use orrery_input::volume::{Content, GroupFile, Volume};
+use orrery_measure::answer::Fix;
 use orrery_model::base::json::{JsonError, Path};
 use orrery_model::base::lookup::Lookup;
 use orrery_model::kaas::files::ASSIGNMENT;
@@ -11,7 +12,6 @@ use orrery_model::kaas::offsets::{
 };
 use orrery_model::kaas::ownership::View;
 
-use crate::answer::Fix;
 use crate::evidence::clock::{Clock, PRECISION_MS};
 use crate::ignore::Subject;
 use crate::keys;

@@ -1,11 +1,12 @@
 //! The way back from an upgrade of kaas whose new pods do not become Ready.
 
 use orrery_input::copy::Extras;
+use orrery_measure::answer::Step;
 use orrery_model::base::names::split_number;
 
-use crate::answer::{Action, Known, Step, shared};
 use crate::ignore::{Field, Subject};
 use crate::registry;
+use crate::remedy::{Action, Known, shared};
 
 /// An upgrade that waits for these pods. One snapshot does not show whether they are still starting.
 #[derive(Clone)]

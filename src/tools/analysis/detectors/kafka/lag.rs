@@ -5,13 +5,13 @@ use std::sync::Arc;
 
 use orrery_input::copy::{Extras, Progress};
 use orrery_input::tables::{Group, Offset, Tables};
+use orrery_measure::answer::sentence;
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::collect::grouped;
 use orrery_model::base::messages::Message;
 use serde::Serialize;
 
 use super::Input;
-use crate::answer::sentence;
 use crate::evidence::LAG_MIN;
 use crate::evidence::changes::progress::MARKER_LAG;
 use crate::ignore::{Field, Ignore, Subject};

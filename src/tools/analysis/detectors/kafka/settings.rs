@@ -3,18 +3,18 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use orrery_measure::answer::{counted, then};
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::collect::grouped;
 use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
 
 use super::Input;
-use crate::answer::shared::RESET_AND_REBUILD;
-use crate::answer::then;
 use crate::detectors::changes::repairs::of_brokers;
 use crate::evidence::settings::{danger, default_of, is_dangerous};
 use crate::ignore::{Field, Ignore, Subject};
 use crate::problem::{Detail, Problem};
-use crate::wording::{counted, listed};
+use crate::remedy::shared::RESET_AND_REBUILD;
+use crate::wording::listed;
 use crate::{keys, registry};
 
 /// With a shorter retention, an ordinary incident of a consumer loses records.

@@ -1,10 +1,9 @@
 //! Puts the result of the conditions other than `worse` in front of an answer.
 
+use orrery_measure::answer::{Answer, GateStatus, Tone};
 use orrery_model::base::messages::Message;
 
-use crate::answer::{Answer, Tone};
 use crate::difference::checks::Checked;
-use crate::judge::GateStatus;
 use crate::keys;
 use crate::problem::Standing;
 use crate::registry::Kind;

@@ -2,13 +2,13 @@
 
 use std::collections::BTreeSet;
 
+use orrery_measure::answer::{
+    Answer, Command, Harm, Step, Tone, Urgency, in_order_of_repair, then,
+};
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::collect::grouped;
 use orrery_model::base::messages::Message;
 
-use crate::answer::{
-    Answer, Command, EDITS_MAX, Harm, Known, Remedy, Step, Tone, Urgency, in_order_of_repair, then,
-};
 use crate::detectors::changes::Regressions;
 use crate::difference::Restore;
 use crate::difference::restore::Obstacle;
@@ -17,6 +17,7 @@ use crate::ignore::{Field, Subject};
 use crate::keys;
 use crate::problem::{Detail, Problem, Standing};
 use crate::registry::{self, Id, Kind, RequiredInput};
+use crate::remedy::{EDITS_MAX, Known, Remedy};
 use crate::volume::Severity;
 use crate::wording::listed;
 
@@ -90,7 +91,7 @@ impl Incident<'_> {
                 },
             )
         });
-        Harm::of(kind, Tone::Error, facts)
+        kind.harm(Tone::Error, facts)
     }
 
     /// Whether the problem is a committed offset beyond the log end offset that the restore steps already reset.
@@ -114,8 +115,8 @@ impl Incident<'_> {
             && has_other_harm
         {
             answer.show_all_repairs();
-            answer.advise_first(&Remedy::PauseRollout(rollout));
-            rollout.partition.inspect(|own| answer.advise(&Remedy::ResumeRollout(*own)));
+            answer.advise_first(Remedy::PauseRollout(rollout).step());
+            rollout.partition.inspect(|own| answer.advise(Remedy::ResumeRollout(*own).step()));
         }
     }
 }
@@ -142,7 +143,7 @@ pub fn suspected(worse: &Regressions) -> Vec<Harm> {
 pub fn most_urgent(worse: &Regressions) -> Option<&Problem> {
     let kinds = by_kind(worse.with(Standing::Worse));
     let harms =
-        in_order_of_repair(kinds.iter().map(|(kind, _)| Harm::of(kind, Tone::Error, [])).collect());
+        in_order_of_repair(kinds.iter().map(|(kind, _)| kind.harm(Tone::Error, [])).collect());
     let top = harms.chunk_by(|one, next| one.urgency == next.urgency).next()?;
     let is_top = |(kind, _): &&(&Kind, _)| top.iter().any(|harm| harm.kinds == [kind.name]);
     kinds.iter().find(is_top)?.1.first().copied()
@@ -168,7 +169,7 @@ fn of_problems(kind: &Kind, problems: &[&Problem]) -> Harm {
     };
     let facts = problems.iter().map(|one| one.message.clone());
     let names = grouped(problems.iter().map(|one| (one.kind.name, ())));
-    Harm { kinds: names.into_iter().map(|(name, _)| name).collect(), ..Harm::of(kind, tone, facts) }
+    Harm { kinds: names.into_iter().map(|(name, _)| name).collect(), ..kind.harm(tone, facts) }
 }
 
 /// The steps for the first of the `problems` of one kind. One step names every broker in `all` that is not back,

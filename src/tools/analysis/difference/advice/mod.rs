@@ -10,20 +10,18 @@ pub mod trend;
 pub mod volumes;
 pub mod worse;
 
+use orrery_measure::answer::{Answer, GateStatus, Side, Stage, Tone, Urgency, Worse, then};
 use orrery_model::base::messages::Message;
 
 use self::harms::Incident;
 use super::Request;
 use super::checks::Checked;
 use super::judgement::Judgement;
-use crate::answer::{Answer, Side, Tone, Urgency, Worse, then};
 use crate::detectors::changes::is_routine;
-use crate::ignore::Ignore;
-use crate::judge::GateStatus;
-use crate::keys;
+use crate::ignore::{Ignore, accepting, accepting_on_request};
 use crate::problem::{Detail, Problem, Standing};
-use crate::registry::{self, Stage};
 use crate::volume::Severity;
+use crate::{keys, registry};
 
 /// Builds the answer for the condition that decided the gate. `describe` builds an answer that disregards the condition
 /// `worse`, from the result of the other conditions if it is given one.
@@ -112,9 +110,9 @@ fn judged(
     }
     match judgement.gate.status {
         GateStatus::Unknown if !answer.steps.is_empty() => {
-            answer.accepting_on_request(&judgement.culprits)
+            accepting_on_request(answer, &judgement.culprits)
         }
-        _ => answer.accepting(&judgement.culprits),
+        _ => accepting(answer, &judgement.culprits),
     }
 }
 

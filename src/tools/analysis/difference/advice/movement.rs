@@ -1,10 +1,10 @@
 //! The answer about the changes of coordinator between two states of kaas.
 
+use orrery_measure::answer::{Answer, Side, Tone, Worse};
+use orrery_measure::plan::causes::causes;
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
 
-use crate::answer::{Answer, Side, Tone, Worse};
-use crate::evidence::changes::causes::causes;
 use crate::evidence::changes::volumes::LazyDiff;
 use crate::keys;
 use crate::redact::Redaction;

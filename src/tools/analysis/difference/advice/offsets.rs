@@ -1,9 +1,9 @@
 //! Offsets that were lost or moved back.
 
+use orrery_measure::answer::{Amount, Answer, Metric, Side, Step, Tone, Worse};
 use orrery_model::base::cast::{u32_of, u64_of};
 use orrery_model::base::messages::{Key, Message};
 
-use crate::answer::{Amount, Answer, Metric, Side, Step, Tone, Worse};
 use crate::evidence::changes::offsets::{OffsetChange, OffsetDiff, groups_of};
 use crate::keys;
 use crate::registry::{self, Kind};

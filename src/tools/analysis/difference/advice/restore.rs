@@ -4,15 +4,16 @@ use std::collections::BTreeSet;
 use std::fmt::Display;
 
 use orrery_input::tables::UNNAMED_GROUP;
+use orrery_measure::answer::{Answer, Command, ResetTo, Step};
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::collect::grouped;
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::{Key, Message};
 
-use crate::answer::{Answer, Command, Files, ResetTo, Restoration, Step};
 use crate::difference::restore::{LeftOut, Obstacle, Restore, SCRIPT, UNCLEARED};
 use crate::difference::{Judgement, Request};
 use crate::keys;
+use crate::remedy::{Files, Restoration};
 use crate::wording::listed;
 
 /// More resets than these are too long to paste, and become one command with variables.

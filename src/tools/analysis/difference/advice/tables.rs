@@ -1,14 +1,15 @@
 //! The answer for two sets of Apache Kafka's admin tables.
 
+use orrery_measure::answer::{Answer, Step, Tone};
 use orrery_model::base::messages::Message;
 
 use super::trend::{self, Note};
 use super::{gated, offsets};
-use crate::answer::{Answer, Harm, Known, Step, Tone};
 use crate::difference::checks::Checked;
 use crate::evidence::changes::offsets::OffsetDiff;
 use crate::evidence::changes::tables::TableChanges;
 use crate::evidence::changes::trend::{GroupLag, Trend};
+use crate::remedy::Known;
 use crate::{keys, registry};
 
 /// `groups` has the worst trend first.
@@ -66,9 +67,9 @@ fn of_trends(groups: &[GroupLag], reversed: bool) -> Answer {
     }
     if worst.trend() == Trend::Stalled {
         let steps = Known::default().steps(registry::CONSUMPTION_STOPPED.steps);
-        answer.steps.extend(
-            Harm::of(registry::CONSUMPTION_STOPPED, Tone::Error, []).repaired_by(steps).steps,
-        );
+        answer
+            .steps
+            .extend(registry::CONSUMPTION_STOPPED.harm(Tone::Error, []).repaired_by(steps).steps);
     }
     answer
 }

@@ -1,17 +1,17 @@
 //! The answer for two snapshots of a kaas volume.
 
+use orrery_measure::answer::{Amount, Answer, GateStatus, Metric, Step, Tone, then};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 
 use super::movement::Movement;
 use super::{gated, offsets};
-use crate::answer::{Amount, Answer, Metric, Remedy, Step, Tone, then};
 use crate::difference::checks::Checked;
 use crate::evidence::changes::offsets::{OffsetDiff, groups_of};
 use crate::evidence::changes::volumes::LazyDiff;
-use crate::judge::GateStatus;
 use crate::keys;
 use crate::redact::Redaction;
+use crate::remedy::Remedy;
 
 /// `offsets` is `None` if the volumes are in the wrong order.
 pub fn answer(

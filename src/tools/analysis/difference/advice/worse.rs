@@ -2,20 +2,19 @@
 
 use std::collections::BTreeSet;
 
+use orrery_measure::answer::{Amount, Answer, Metric, Stage, Tone, then};
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::collect::grouped;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::first_few;
 
 use super::harms;
-use crate::answer::{Amount, Answer, Metric, Tone, then};
 use crate::detectors::changes::{Regressions, is_routine};
-use crate::ignore::{self, Ignore, NAMES_SHOWN, by_partition};
-use crate::keys;
+use crate::ignore::{self, Ignore, NAMES_SHOWN, accepting, by_partition};
 use crate::problem::{Detail, Problem, Standing, worst_problem};
-use crate::registry::{self, Stage};
 use crate::verdict::listing;
 use crate::wording::listed;
+use crate::{keys, registry};
 
 /// An answer describes at most this many changes.
 const CHANGES_SHOWN: usize = 5;
@@ -136,7 +135,7 @@ pub fn not_ready(worse: &Regressions) -> Answer {
     }
     let subjects = worse.problems.iter().flat_map(Problem::subjects);
     let each = worse.problems.iter().flat_map(Problem::subjects_by_partition);
-    answer.accepting(&by_partition(each.collect()).unwrap_or_else(|| subjects.collect()))
+    accepting(answer, &by_partition(each.collect()).unwrap_or_else(|| subjects.collect()))
 }
 
 fn of_problem(worse: &Regressions, problem: &Problem) -> Answer {

@@ -6,6 +6,8 @@ mod panels;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use orrery_input::copy::Extras;
+use orrery_measure::answer::{Answer, GateStatus, Harm, Stage, Tone, Urgency, counted};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::WallTime;
@@ -14,17 +16,13 @@ use orrery_model::kaas::movement::Move;
 use super::advice::harms::most_urgent;
 use super::conditions::TrendConditions;
 use super::{Compared, OffsetDiff, Request, Restore};
-use crate::answer::{Answer, Harm, Target, Tone, Urgency};
 use crate::detectors::changes::Regressions;
 use crate::evidence::replicas::Replicas;
 use crate::evidence::{Evidence, Snapshot};
 use crate::ignore::{Field, Ignore, Subject};
-use crate::judge::GateStatus;
 use crate::keys;
 use crate::overview::{Blockage, Diagnosed};
 use crate::problem::{Detail, Standing};
-use crate::registry::Stage;
-use crate::wording::counted;
 
 pub use self::pair::{Copies, Pair};
 pub use self::panels::{Cell, Measure, Panel, Row, State};
@@ -76,7 +74,7 @@ impl Overview {
         let extras @ [old, new] = copies.extras;
         let request = Request {
             conditions: Some(TrendConditions::ONLY_WORSE),
-            target: Target::new(&extras, given.paths, given.ignore.texts()),
+            target: Extras::target_of(&extras, given.paths, given.ignore.texts()),
             ignore: given.ignore.shared(),
             asks_for_times: true,
             ..Request::default()

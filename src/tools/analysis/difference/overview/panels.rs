@@ -6,11 +6,11 @@ use std::sync::Arc;
 
 use orrery_input::tables::{Offset, Tables};
 use orrery_input::volume::Volume;
+use orrery_measure::answer::{Stage, Tone};
 use orrery_model::base::names::shown;
 use orrery_model::kaas::assignment::Health;
 
 use super::Copies;
-use crate::answer::Tone;
 use crate::detectors::changes::Regressions;
 use crate::difference::restore::{in_tables, in_volumes, paired};
 use crate::difference::{OffsetDiff, Restore};
@@ -18,7 +18,6 @@ use crate::evidence::changes::progress::WAITING_MIN;
 use crate::evidence::tally;
 use crate::ignore::Field;
 use crate::problem::{Detail, Problem, Standing};
-use crate::registry::Stage;
 use crate::volume::report::{group_ids, view_of};
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -1,6 +1,5 @@
 //! What changed between two snapshots. Nothing here judges a change.
 
-pub(crate) mod causes;
 pub mod counters;
 pub mod deletions;
 pub mod differences;

@@ -4,6 +4,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use orrery_measure::plan::causes::causes;
 use orrery_model::base::cast::{u32_of, usize_of};
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::assignment::Health;
@@ -11,7 +12,6 @@ use orrery_model::kaas::movement::Move;
 use orrery_model::kaas::ownership::{Tier, View};
 
 use super::volumes::LazyDiff;
-use crate::evidence::changes::causes::causes;
 
 /// One side of a comparison.
 #[derive(Clone, Debug, Default)]

@@ -3,8 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use orrery_input::copy::{Extras, Source};
+use orrery_input::copy::Extras;
 use orrery_input::tables::Tables;
+use orrery_measure::answer::Source;
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::assignment::Assignment;
 

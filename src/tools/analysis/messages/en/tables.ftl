@@ -487,10 +487,6 @@ diff-reason-moved = Between the snapshots, "{ $group }" moved from { $from } to 
 diff-reason-reversed = The changes of coordinator are shown backwards.
 diff-of-group = "{ $group }": { $rest }
 diff-share = { $count } of { $total }
-diff-cost-offsets = Offsets lost or moved back
-diff-cost-reset = Offsets that moved back
-diff-cost-moved = Groups that changed coordinator
-diff-cost-unserved = Groups without a running coordinator
 diff-gap = { $which ->
     [before] Before
     [after] After
@@ -1071,7 +1067,6 @@ worse-gap = { $which ->
    *[topics] kafka-topics gave no answer for { $time } until { $stamp }, so partitions may have been down.
 }
 worse-gap-slow-host = A slow host for the tools looks the same.
-worse-do-start-others = If every guard line and check above has passed, start the consumers again, except those of the groups whose offsets are yet to be restored.
 worse-do-check-gap =
     .action = Check in the nodes' logs which of them were down together, and in the producers' logs whether writes failed.
     .note = If they show no outage, the tools were slow.

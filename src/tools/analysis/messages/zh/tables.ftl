@@ -345,10 +345,6 @@ diff-reason-moved = 在两份快照之间，"{ $group }" 从 { $from } 迁移到
 diff-reason-reversed = 协调器的变化按相反的方向显示。
 diff-of-group = "{ $group }"：{ $rest }
 diff-share = { $count } / { $total }
-diff-cost-offsets = 丢失或回退的 Offset
-diff-cost-reset = 回退的 Offset
-diff-cost-moved = 更换了协调器的消费者组
-diff-cost-unserved = 没有运行中协调器的消费者组
 diff-gap = { $which ->
     [before] 之前
     [after] 之后
@@ -859,7 +855,6 @@ worse-gap = { $which ->
    *[topics] 截至 { $stamp }，kafka-topics 有 { $time }没有应答，因此分区可能中断过。
 }
 worse-gap-slow-host = 运行这些工具的主机过慢时，表现也是如此。
-worse-do-start-others = 如果没有检查失败，请重新启动消费者，但 Offset 尚待恢复的组除外。
 worse-do-check-gap =
     .action = 在各节点的日志中查看哪些节点曾同时停止，并在生产者的日志中查看写入是否失败。
     .note = 如果日志中没有中断，则只是工具运行缓慢。

@@ -2,15 +2,16 @@
 
 use std::collections::BTreeSet;
 
+use orrery_measure::answer::{BrokerAction, Election, System};
+use orrery_measure::plan::action::StepKind;
+use orrery_measure::plan::{Load, Plan};
 use orrery_model::base::cast::u32_of;
 
-use crate::answer::{BrokerAction, Election, Remedy, System};
 use crate::detectors::kafka::controllers;
 use crate::ignore::{Field, Subject};
-use crate::plan::action::StepKind;
 use crate::plan::facts::Facts;
-use crate::plan::{Load, Plan};
 use crate::registry;
+use crate::remedy::Remedy;
 
 /// How the brokers of a plan are restarted.
 pub(in crate::plan) enum Method {

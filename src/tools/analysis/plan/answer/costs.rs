@@ -1,9 +1,10 @@
 //! The figures of a plan's answer. What the plan cannot count is a lower bound, or unknown.
 
+use orrery_measure::answer::{Amount, Costs, Metric};
+use orrery_measure::plan::impact;
+
 use super::Assessment;
-use crate::answer::{Amount, Costs, Metric};
 use crate::keys;
-use crate::plan::impact;
 
 impl Assessment<'_> {
     /// Shows the figures that the conclusion does not state, unless nothing moves.

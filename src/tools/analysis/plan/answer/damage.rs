@@ -8,10 +8,10 @@ use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::first_few;
 
-use crate::answer::{OffsetsRepair, Remedy};
 use crate::keys;
 use crate::problem::{Problem, Standing};
 use crate::registry::OFFSETS_FILE_REFUSED;
+use crate::remedy::{OffsetsRepair, Remedy};
 use crate::verdict::NAMES_MAX;
 
 const NAMES_SHOWN: usize = 2;

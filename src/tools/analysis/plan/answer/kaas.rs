@@ -3,6 +3,9 @@
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
+use orrery_measure::answer::{Answer, Election, then};
+use orrery_measure::plan::action::StepKind;
+use orrery_measure::plan::{Change, Plan, ShutdownMode};
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
 use orrery_model::sim::Progress;
@@ -10,17 +13,15 @@ use orrery_model::sim::Progress;
 use super::advice::scaled_to;
 use super::damage::Damage;
 use super::{Assessment, Judged, Method};
-use crate::answer::{Answer, Election, Remedy, then};
 use crate::detectors::kaas::names::upgrade_warning;
 use crate::evidence::version;
 use crate::ignore::Field;
-use crate::plan::action::StepKind;
-use crate::plan::classes::Groups;
 use crate::plan::decision::{Outage, has_only_restarts};
 use crate::plan::facts::{Facts, Proposal};
 use crate::plan::kaas::predict;
-use crate::plan::{Change, Forecast, Plan, PlanOptions, PlanStart, ShutdownMode};
+use crate::plan::{Forecast, PlanOptions, PlanStart};
 use crate::problem::{Problem, Standing};
+use crate::remedy::Remedy;
 use crate::verdict::{NAMES_MAX, listing};
 use crate::{keys, registry};
 
@@ -41,8 +42,9 @@ impl<'a> PlanInputs<'a> {
         &self,
         progress: &P,
     ) -> Result<(Forecast, Answer), P::Error> {
-        let groups = Groups::of(self.start, self.options);
-        let (plan, facts) = predict(&groups, self.changes, self.options, progress).await?;
+        let groups = self.start.groups(self.options);
+        let (plan, facts) =
+            predict(self.start, &groups, self.changes, self.options, progress).await?;
         let judged = self.judge(&plan, &facts);
         Ok((judged.forecast(plan, &facts), judged.answer))
     }
@@ -184,7 +186,7 @@ impl<'a> PlanInputs<'a> {
     /// The committing groups that `guard` will wait for.
     fn awaited<'f>(&'f self, plan: &Plan, facts: &'f Facts) -> impl Iterator<Item = &'f str> {
         let (start, is_own) = (self.start, self.has_own_command(plan, facts));
-        let others = start.groups.keys().filter(move |id| {
+        let others = start.cluster.groups.keys().filter(move |id| {
             is_own
                 && !start.accepted.contains(*id)
                 && (start.committing.as_ref()).is_none_or(|ids| ids.contains(&***id))

@@ -1,10 +1,10 @@
 //! Adds the results of a plan's limits to its gate and its answer, with the facts that no other part has.
 
+use orrery_measure::answer::{Answer, GateStatus};
 use orrery_model::base::messages::Message;
 
 use super::Assessment;
-use crate::answer::Answer;
-use crate::judge::{Gate, GateStatus};
+use crate::judge::Gate;
 use crate::keys;
 use crate::plan::gate::coverage;
 

@@ -8,20 +8,21 @@ mod limits;
 mod obstacle;
 
 use orrery_input::volume::RunningVersion;
+use orrery_measure::answer::{Answer, GateStatus, Harm, Stage, Tone, Urgency, sentence, then};
+use orrery_measure::plan::Plan;
 use orrery_model::base::collect::grouped;
 use orrery_model::base::messages::Message;
 
 use self::obstacle::Obstacle;
+use super::Forecast;
 use super::decision::{Decision, Verdict, brokers_out_of_service};
 use super::facts::{Facts, System};
 use super::gate::coverage;
-use super::{Forecast, Plan};
-use crate::answer::{Answer, Harm, Remedy, Tone, Urgency, sentence, then};
 use crate::ignore::Subject;
-use crate::judge::{Condition, Gate, GateStatus, judge, status_of};
-use crate::keys;
+use crate::judge::{Condition, Gate, judge, status_of};
 use crate::problem::{Detail, Problem, Standing};
-use crate::registry::{self, Stage};
+use crate::remedy::Remedy;
+use crate::{keys, registry};
 
 pub(super) use self::advice::Method;
 
@@ -198,7 +199,8 @@ impl Assessment<'_> {
                 let is_described = stated.is_some_and(|stated| {
                     stated.kind.is_like(kind) && stated.detail != Detail::OfStep
                 });
-                let harm = Harm::of(kind, if is_veto { Tone::Error } else { Tone::Warning }, facts)
+                let harm = kind
+                    .harm(if is_veto { Tone::Error } else { Tone::Warning }, facts)
                     .foreseen()
                     .described_if(is_described);
                 Some(Harm {

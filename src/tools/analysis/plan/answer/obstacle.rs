@@ -2,15 +2,16 @@
 
 use std::collections::BTreeSet;
 
+use orrery_measure::answer::{GateStatus, Harm, System, Urgency};
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
 
 use super::{Assessment, READINESS};
-use crate::answer::{Harm, Remedy, System, Urgency};
-use crate::judge::{Condition, GateStatus, status_of};
+use crate::judge::{Condition, status_of};
 use crate::keys;
 use crate::problem::Problem;
 use crate::registry::{self, Severity};
+use crate::remedy::Remedy;
 use crate::verdict::{Sample, found};
 use crate::wording::listed;
 

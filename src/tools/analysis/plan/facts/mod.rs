@@ -2,18 +2,16 @@
 
 mod proposal;
 
+use orrery_measure::answer::{GateStatus, counted};
+use orrery_measure::plan::action::StepKind;
+use orrery_measure::plan::{Consumers, Plan, PlanStep};
 use orrery_model::base::messages::{Key, Message};
 
-use super::action::StepKind;
 use super::gate::Check;
-use super::{Plan, PlanStep};
-use crate::judge::GateStatus;
 use crate::keys;
-use crate::plan::Consumers;
-use crate::wording::counted;
 
 pub use self::proposal::Proposal;
-pub use crate::answer::System;
+pub use orrery_measure::answer::System;
 
 /// The facts about one [`Plan`], which has the numbers that they refer to.
 pub struct Facts {

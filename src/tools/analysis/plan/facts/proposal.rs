@@ -1,11 +1,11 @@
 //! The changed rules that make a plan a question about a proposal.
 
+use orrery_measure::plan::Change;
 use orrery_model::base::messages::Message;
 use orrery_model::protocol::rules::Rules;
 use orrery_model::protocol::version::Version;
 
 use crate::keys;
-use crate::plan::Change;
 
 /// The designs that are in force at the start or after a step, except that of kaas.
 ///

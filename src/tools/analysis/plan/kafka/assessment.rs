@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use orrery_input::volume::RunningVersion;
+use orrery_measure::answer::{Election, Harm, System, counted, sentence, then};
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::collect::grouped;
 use orrery_model::base::messages::Message;
@@ -11,15 +12,15 @@ use orrery_model::base::names::first_few;
 use super::availability::{Cause, FailureSeverity, Unavailable};
 use super::quorum::{QuorumLoss, VotersLeft};
 use super::{Action, KafkaPlanner, Prediction};
-use crate::answer::{Election, Harm, Remedy, System, sentence, then};
 use crate::evidence::replicas::{Partition, State};
 use crate::ignore::Field;
 use crate::plan::answer::{Assessment, Judged, Method};
 use crate::plan::decision::Outage;
 use crate::plan::facts::Facts;
 use crate::problem::{Detail, Problem, Standing};
+use crate::remedy::Remedy;
 use crate::verdict::listing;
-use crate::wording::{counted, listed, listed_partitions};
+use crate::wording::{listed, listed_partitions};
 use crate::{keys, registry};
 
 /// The conclusion names this many topics.

@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use orrery_measure::answer::sentence;
+use orrery_measure::plan::{Consumers, Plan};
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
@@ -9,12 +11,11 @@ use orrery_model::base::names::shown;
 use super::availability::FailureSeverity;
 use super::steps::Step;
 use super::{Action, KafkaPlanner, Prediction};
-use crate::answer::sentence;
 use crate::evidence::lacking_tables::unread_parts;
 use crate::keys;
 use crate::plan::facts::{Facts, Lack, Partitions, System, about_moves, ends_elsewhere};
 use crate::plan::gate::Check;
-use crate::plan::{Consumers, Limit, Metric, Plan, PlanOptions};
+use crate::plan::{Limit, Metric, PlanOptions};
 use crate::redact::{HIDDEN, hide_names};
 use crate::verdict::Unchecked;
 

@@ -3,19 +3,18 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use orrery_measure::plan::failover::{Consumers, run_until_rejoined};
+use orrery_measure::plan::impact::{ErrorCount, Impact};
 use orrery_model::base::error::ModelError;
 use orrery_model::base::time::Millis;
 use orrery_model::client::{self, Settings, State};
 use orrery_model::kafka::cluster::{Command, Setup};
 use orrery_model::kafka::config::Config;
 use orrery_model::protocol::Elections;
-use orrery_model::sim::Progress;
-use orrery_model::sim::{self, Simulation};
+use orrery_model::sim::{self, Progress, Simulation};
 
 use super::PlannedGroup;
 use super::leadership::Action;
-use crate::plan::failover::{Consumers, run_until_rejoined};
-use crate::plan::impact::{ErrorCount, Impact};
 
 pub(super) struct Estimates(BTreeMap<Action, Estimate>);
 

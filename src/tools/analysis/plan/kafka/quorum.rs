@@ -2,14 +2,15 @@
 
 use std::collections::BTreeSet;
 
+use orrery_measure::answer::{System, sentence};
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
 
 use super::leadership::Action;
 use super::steps::Step;
-use crate::answer::{Remedy, System, sentence};
 use crate::evidence::controllers::Controllers;
 use crate::problem::{Detail, Problem, Standing};
+use crate::remedy::Remedy;
 use crate::wording::listed;
 use crate::{keys, registry};
 

@@ -1,6 +1,9 @@
 //! Expands changes into steps on numbered brokers.
 
 use orrery_input::brokers::pod_name;
+use orrery_measure::plan::action::StepKind;
+use orrery_measure::plan::play::check_step_count;
+use orrery_measure::plan::{BrokerSelection, Change, ShutdownMode};
 use orrery_model::base::cast::{u32_of, usize_of};
 use orrery_model::base::error::ModelError;
 use orrery_model::base::messages::Message;
@@ -8,9 +11,6 @@ use orrery_model::base::names::split_number;
 
 use super::leadership::{Action, Leadership};
 use crate::keys;
-use crate::plan::action::StepKind;
-use crate::plan::play::check_step_count;
-use crate::plan::{BrokerSelection, Change, ShutdownMode};
 use crate::wording::listed;
 
 pub(crate) struct Step {

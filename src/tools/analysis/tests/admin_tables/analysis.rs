@@ -1,9 +1,9 @@
-use orrery_analysis::judge::GateStatus::{Failed, Passed, Unknown};
 use orrery_analysis::plan::{KafkaPlanner, PlanOptions, Rollout};
 use orrery_analysis::tables::{analyze, explain};
 use orrery_analysis::volume::Severity;
 use orrery_analysis::volume::report::Status;
 use orrery_input::tables::Tables;
+use orrery_measure::answer::GateStatus::{Failed, Passed, Unknown};
 use orrery_model::base::json;
 
 use super::{HEALTHY, fixture, healthy, read};

@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
-use orrery_analysis::answer::Command;
 use orrery_analysis::ignore::Ignore;
 use orrery_analysis::plan::{KafkaPlanner, PlanOptions};
 use orrery_input::tables::{NamedText, Tables};
+use orrery_measure::answer::Command;
 use orrery_model::base::json;
 use orrery_testing::Tally;
 use orrery_testing::random::{Random, every_seed};

@@ -1,6 +1,7 @@
 //! The planner and the simulation leave the same offsets partitions unwritable.
 
-use orrery_analysis::plan::{Active, KafkaPlanner, PlanOptions};
+use orrery_analysis::plan::{KafkaPlanner, PlanOptions};
+use orrery_measure::plan::Active;
 use orrery_model::base::json;
 use orrery_model::kafka::cluster::{Cluster, Command, Setup};
 use orrery_model::kafka::config::Config;

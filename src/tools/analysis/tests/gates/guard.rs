@@ -4,11 +4,11 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 use std::sync::Arc;
 
-use orrery_analysis::answer::Command;
 use orrery_analysis::guard::{Action, Contents, Guard, GuardResult};
 use orrery_analysis::ignore::Ignore;
 use orrery_input::copy::Extras;
 use orrery_input::tables::{OffsetsPartition, Tables};
+use orrery_measure::answer::Command;
 use orrery_testing::random::Random;
 
 use super::cluster::{Cluster, Habit, Offsets};

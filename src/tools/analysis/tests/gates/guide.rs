@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use orrery_analysis::answer::Answer;
 use orrery_analysis::difference::{Compared, Judgement, OffsetDiff, Request};
 use orrery_analysis::evidence::{Evidence, Snapshot};
 use orrery_analysis::ignore::{Ignore, entries};
@@ -11,6 +10,7 @@ use orrery_analysis::volume::{File, Volume};
 use orrery_input::copy::Extras;
 use orrery_input::open;
 use orrery_input::tables::Tables;
+use orrery_measure::answer::Answer;
 use orrery_model::base::messages::{Locale, Message};
 use orrery_model::base::time::WallTime;
 

@@ -3,9 +3,10 @@
 use orrery_analysis::difference::Compared;
 use orrery_analysis::guard::{Action, Contents, Guard};
 use orrery_analysis::ignore::Ignore;
-use orrery_input::copy::{Call, Extras, Source, Tool};
+use orrery_input::copy::{Call, Extras, Tool};
 use orrery_input::tables::{Group, Tables};
 use orrery_input::volume::File;
+use orrery_measure::answer::Source;
 use orrery_model::base::messages::Locale;
 
 use super::guide;

@@ -10,12 +10,12 @@ use orrery_model::kaas::ownership::View;
 
 use super::sections::group_report;
 use super::{Analysis, GroupReport, Options, Report};
-use crate::answer::name_moved_groups;
 use crate::detectors::kaas::list::{FindingList, Source};
 use crate::evidence::clock::Clock;
 use crate::evidence::groups::GroupRef;
 use crate::ignore::Ignore;
 use crate::registry::Kind;
+use crate::remedy::name_moved_groups;
 use crate::verdict::{Assessment, Draft, Redact, SAMPLE_MAX, Sample};
 use crate::volume::{KindSummary, Problem, RecomputeForecast};
 

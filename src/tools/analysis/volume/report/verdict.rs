@@ -2,6 +2,7 @@
 
 use orrery_input::copy::Extras;
 use orrery_input::volume::{Gap, RunningVersion, Volume};
+use orrery_measure::answer::{GateStatus, counted};
 use orrery_model::base::cast::u32_of;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::ownership::View;
@@ -13,10 +14,8 @@ use crate::detectors::kaas::list::FindingList;
 use crate::detectors::kaas::rollback::WaitingUpgrade;
 use crate::evidence::clock::Clock;
 use crate::evidence::version;
-use crate::judge::GateStatus;
 use crate::problem::{Detail, Problem};
 use crate::verdict::{Assessment, Headline, Line, Outage, Status, Unchecked, coverage};
-use crate::wording::counted;
 use crate::{keys, registry};
 
 pub(super) fn assess(

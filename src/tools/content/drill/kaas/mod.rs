@@ -7,8 +7,8 @@ mod incident;
 mod outcome;
 mod repair;
 
-use orrery_analysis::answer::Answer;
 use orrery_diagnose::{Inputs, Options};
+use orrery_measure::answer::Answer;
 use orrery_model::base::cast::usize_of;
 use orrery_model::base::messages::{Locale, Message};
 use orrery_scenario::{Flavor, Playback};

@@ -1,7 +1,7 @@
 //! Judges the run that a learner's actions have led to.
 
-use orrery_analysis::answer::then;
-use orrery_analysis::ownership::{Ownership, Workload};
+use orrery_measure::answer::then;
+use orrery_measure::ownership::{Ownership, Workload};
 use orrery_model::base::messages::Message;
 use orrery_model::protocol::event::EventKind;
 use serde_json::Value;

@@ -1,7 +1,7 @@
 //! Coordinators and brokers that fail or move.
 
-use orrery_analysis::answer::{System, Urgency};
-use orrery_analysis::registry::{Kind, Stage};
+use orrery_analysis::registry::Kind;
+use orrery_measure::answer::{Stage, System, Urgency};
 
 use super::*;
 

@@ -2,8 +2,7 @@
 //!
 //! Unlike the variants of [`Detail`], the simulation replays none of them.
 
-use orrery_analysis::answer::{ResetTo, Urgency};
-use orrery_analysis::registry::Stage;
+use orrery_measure::answer::{ResetTo, Stage, Urgency};
 use orrery_model::base::messages::Message;
 
 use super::stated::Statement;

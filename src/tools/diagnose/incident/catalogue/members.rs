@@ -1,7 +1,7 @@
 //! Members that lose their place, or share one.
 
-use orrery_analysis::answer::{System, Urgency};
-use orrery_analysis::registry::{Kind, Stage};
+use orrery_analysis::registry::Kind;
+use orrery_measure::answer::{Stage, System, Urgency};
 
 use super::*;
 

@@ -8,8 +8,8 @@ mod settings;
 mod stated;
 
 use Condition::{NoVariant, Not, Variant};
-use orrery_analysis::answer::shared;
 use orrery_analysis::registry::Kind;
+use orrery_analysis::remedy::shared;
 use orrery_model::base::messages::Key;
 use orrery_scenario::Flavor;
 

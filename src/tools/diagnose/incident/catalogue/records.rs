@@ -1,7 +1,7 @@
 //! Topics, offsets and records.
 
-use orrery_analysis::answer::{ResetTo, System, Urgency};
-use orrery_analysis::registry::{Kind, Stage};
+use orrery_analysis::registry::Kind;
+use orrery_measure::answer::{ResetTo, Stage, System, Urgency};
 
 use super::*;
 

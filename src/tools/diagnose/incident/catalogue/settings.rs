@@ -1,7 +1,7 @@
 //! Settings and permissions that keep a consumer out.
 
-use orrery_analysis::answer::{ResetTo, System, Urgency};
-use orrery_analysis::registry::{Kind, Stage};
+use orrery_analysis::registry::Kind;
+use orrery_measure::answer::{ResetTo, Stage, System, Urgency};
 
 use super::*;
 

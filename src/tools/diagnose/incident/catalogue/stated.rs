@@ -2,9 +2,8 @@
 //!
 //! To add one, give its rows a new kind, and add a row here with its messages. No rule has to change.
 
-use orrery_analysis::answer::Urgency;
-use orrery_analysis::registry::Stage;
 use orrery_input::log::{Kind, Signal};
+use orrery_measure::answer::{Stage, Urgency};
 
 use super::*;
 use crate::Confidence::{self, High, Medium};

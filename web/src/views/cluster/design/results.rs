@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use orrery_analysis::answer::Tone;
+use orrery_measure::answer::Tone;
 use orrery_session::keys as core;
 use orrery_session::review::{Details, Line, Picture, Review, Script, Shares};
 use yew::prelude::*;

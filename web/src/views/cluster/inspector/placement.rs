@@ -1,7 +1,7 @@
 //! Why a broker coordinates the group.
 
-use orrery_analysis::explain;
-use orrery_analysis::explain::{BrokerChoice, StepDetail};
+use orrery_measure::explain;
+use orrery_measure::explain::{BrokerChoice, StepDetail};
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::cluster::Cluster;
 use orrery_model::sim::System;

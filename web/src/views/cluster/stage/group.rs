@@ -3,10 +3,10 @@
 use std::rc::Rc;
 use std::sync::Arc;
 
-use orrery_analysis::ownership::{Observed, Ownership};
 use orrery_figure::group::{self, GroupOptions, GroupState};
 use orrery_figure::records::{self, RecordOptions};
 use orrery_figure::{Figure, Frame, Subject};
+use orrery_measure::ownership::{Observed, Ownership};
 use orrery_model::kaas::assignment::Health;
 use orrery_session::Edit;
 use orrery_session::view::inspect;

@@ -4,8 +4,8 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use orrery_analysis::answer::value;
 use orrery_figure::cluster::run_summary;
+use orrery_measure::answer::value;
 use orrery_scenario::Flavor;
 use orrery_session::{
     Headline, Job, PhaseName, Placement, Progress, Scene, Session, SessionError, Variation,

@@ -1,6 +1,6 @@
 //! Lays out an answer in the column. Its brief form stands first, and the rest opens on request.
 
-use orrery_analysis::answer::Answer;
+use orrery_measure::answer::Answer;
 use orrery_session::{Brief, MainCost};
 use yew::prelude::*;
 

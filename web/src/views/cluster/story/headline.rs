@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use orrery_analysis::answer::{Answer, Worse};
+use orrery_measure::answer::{Answer, Worse};
 use orrery_model::protocol::api::ErrorCode;
 use orrery_session::{ActionKind, Outcome, Systems};
 use yew::prelude::*;

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use orrery_analysis::answer::Answer;
+use orrery_measure::answer::Answer;
 use orrery_session::Variation;
 use yew::prelude::*;
 

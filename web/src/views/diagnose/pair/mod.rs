@@ -3,10 +3,10 @@
 mod rest;
 mod time;
 
-use orrery_analysis::answer::{Answer, Command, Tone};
 use orrery_analysis::difference::overview::Overview;
 use orrery_analysis::ignore::{Ignore, entries};
 use orrery_figure::copies::draw;
+use orrery_measure::answer::{Answer, Command, Tone};
 use orrery_model::protocol::version::Version;
 use yew::prelude::*;
 

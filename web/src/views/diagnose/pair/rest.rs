@@ -1,7 +1,7 @@
 //! What the answer and the figure leave out, as lines and as Markdown.
 
-use orrery_analysis::answer::{Layout, Tone};
 use orrery_analysis::difference::overview::Overview;
+use orrery_measure::answer::{Layout, Tone};
 use orrery_model::base::doc::Block;
 use orrery_model::base::markdown;
 use orrery_model::base::messages::Message;

@@ -1,6 +1,6 @@
 //! The files that were read, and a field that adds further output to them.
 
-use orrery_analysis::answer::{Command, System};
+use orrery_measure::answer::{Command, System};
 use yew::prelude::*;
 
 use crate::app::Open;

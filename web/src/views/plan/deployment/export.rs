@@ -1,6 +1,6 @@
 //! A deployment comparison as Markdown or CSV, for the Share menu.
 
-use orrery_analysis::deployment::Outcome;
+use orrery_measure::deployment::Outcome;
 
 use super::compare;
 use crate::app::messages::locale;

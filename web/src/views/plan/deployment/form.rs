@@ -1,8 +1,9 @@
 //! A deployment as view options, as a form and as a command. Options are named like the flags.
 
-use orrery_analysis::arguments::Problem;
-use orrery_analysis::deployment::{self, Deployment, parse_options};
 use orrery_analysis::plan::number_or_text;
+use orrery_measure::arguments::Problem;
+use orrery_measure::deployment;
+use orrery_measure::deployment::{Deployment, parse_options};
 use serde_json::Value;
 use yew::prelude::*;
 

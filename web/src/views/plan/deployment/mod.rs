@@ -3,8 +3,8 @@
 pub mod export;
 mod form;
 
-use orrery_analysis::deployment::{DeploymentComparison, GROUP, Outcome, compare_options};
 use orrery_figure::{Figure, Frame, Subject, chart};
+use orrery_measure::deployment::{DeploymentComparison, GROUP, Outcome, compare_options};
 use yew::prelude::*;
 
 use super::parts;

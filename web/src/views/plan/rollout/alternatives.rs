@@ -1,7 +1,8 @@
 //! Other ways to restart the brokers.
 
 use orrery_analysis::plan;
-use orrery_analysis::plan::{Cost, Order, Plan, PlanStart, WrittenStep};
+use orrery_analysis::plan::{Order, PlanStart, WrittenStep};
+use orrery_measure::plan::{Cost, Plan};
 use orrery_model::base::messages::grouped;
 use yew::prelude::*;
 

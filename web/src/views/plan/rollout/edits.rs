@@ -1,7 +1,7 @@
 //! A plan as edits, for a walkthrough or for both systems.
 
-use orrery_analysis::answer::Target;
-use orrery_analysis::plan::PlanStep;
+use orrery_measure::answer::Target;
+use orrery_measure::plan::PlanStep;
 use orrery_session::Edit;
 
 use super::request::{Request, steps};

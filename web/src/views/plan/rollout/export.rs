@@ -1,7 +1,7 @@
 //! A plan as Markdown or CSV.
 
-use orrery_analysis::answer::{Answer, Costs, Layout};
-use orrery_analysis::plan::{Load, Plan};
+use orrery_measure::answer::{Answer, Costs, Layout};
+use orrery_measure::plan::{Load, Plan};
 use orrery_model::base::doc::Block;
 use orrery_scenario::Flavor;
 

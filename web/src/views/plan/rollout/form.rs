@@ -1,6 +1,7 @@
 //! The form for a plan's steps and assumptions.
 
-use orrery_analysis::plan::{Consumers, WrittenStep};
+use orrery_analysis::plan::WrittenStep;
+use orrery_measure::plan::Consumers;
 use orrery_model::protocol::design::all_rules;
 use yew::prelude::*;
 

@@ -9,9 +9,9 @@ mod request;
 mod steps;
 mod systems;
 
-use orrery_analysis::answer::{Command, Costs, Target};
 use orrery_analysis::evidence::Snapshot;
 use orrery_analysis::plan::{Forecast, PlanStart};
+use orrery_measure::answer::{Command, Costs, Target};
 use orrery_model::protocol::version::Version;
 use orrery_scenario::Flavor;
 use yew::prelude::*;
@@ -199,7 +199,7 @@ fn Planner(props: &PlannerProps) -> Html {
 
 fn figure(props: &PlannerProps, forecast: &Same<Forecast>) -> Html {
     let draining = match &props.request.start {
-        Start::Kaas(start) => start.draining(),
+        Start::Kaas(start) => start.cluster.draining(),
         Start::Kafka(_) => Vec::new(),
     };
     html! {
@@ -255,5 +255,5 @@ fn lead(request: &Request, title: &str) -> Say {
         }
         _ => say(keys::PLAN_LEAD),
     };
-    sentence.name("title", title).arg("version", start.assignment.assignment_version)
+    sentence.name("title", title).arg("version", start.cluster.assignment.assignment_version)
 }

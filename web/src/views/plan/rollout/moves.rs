@@ -1,6 +1,7 @@
 //! The list of every move in a plan.
 
-use orrery_analysis::plan::{Forecast, Plan};
+use orrery_analysis::plan::Forecast;
+use orrery_measure::plan::Plan;
 use orrery_model::base::names::natural_key;
 use orrery_model::kaas::movement::Move;
 use yew::prelude::*;

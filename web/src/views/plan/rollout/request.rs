@@ -2,13 +2,14 @@
 //!
 //! The URL options have the names of the flags of `kaas-orrery plan`.
 
-use orrery_analysis::answer::{Answer, Target, path_word, word};
-use orrery_analysis::arguments::ArgumentError;
 use orrery_analysis::plan;
 use orrery_analysis::plan::{
-    Change, Forecast, KafkaPlanner, PlanInputs, PlanOptions, PlanStart, WrittenStep,
-    number_or_text, step_flags,
+    Forecast, KafkaPlanner, PlanInputs, PlanOptions, PlanStart, WrittenStep, number_or_text,
+    step_flags,
 };
+use orrery_measure::answer::{Answer, Target, path_word, word};
+use orrery_measure::arguments::ArgumentError;
+use orrery_measure::plan::Change;
 use orrery_model::base::json::Json;
 use serde_json::{Value, json};
 
@@ -101,7 +102,7 @@ impl Start {
     pub fn brokers(&self) -> Vec<String> {
         match self {
             Self::Kaas(start) => {
-                start.assignment.brokers.iter().map(|broker| broker.id.clone()).collect()
+                start.cluster.assignment.brokers.iter().map(|broker| broker.id.clone()).collect()
             }
             Self::Kafka(opened) => {
                 opened.report.brokers.iter().map(|broker| broker.id.clone()).collect()
@@ -149,7 +150,7 @@ impl Request {
     pub fn changes(&self, start: &PlanStart) -> Result<Vec<Change>, String> {
         let steps = steps(&self.options).into_iter();
         let steps: Vec<Json> = steps.map(|step| Value::from(step.changes()).into()).collect();
-        plan::check_steps(&steps, &start.assignment).map_err(|invalid| {
+        plan::check_steps(&steps, &start.cluster.assignment).map_err(|invalid| {
             say(keys::PLAN_STEP_ERROR)
                 .count("number", invalid.step)
                 .arg("error", describe(invalid.error))

@@ -2,17 +2,17 @@
 
 use std::collections::BTreeMap;
 
-use orrery_analysis::answer::Costs;
-use orrery_analysis::plan::impact::{Amount, Impact};
-use orrery_analysis::plan::{Forecast, Load, Plan, PlanStep};
+use orrery_analysis::plan::Forecast;
+use orrery_measure::answer::Costs;
+use orrery_measure::plan::impact::{Amount, Impact};
+use orrery_measure::plan::{Load, Plan, PlanStep};
 use orrery_model::base::messages::grouped;
 use orrery_model::base::names::natural_key;
 use yew::prelude::*;
 
 use crate::app::messages::{Key, keys, t, tell};
-use crate::widgets::figure;
 use crate::widgets::same::Same;
-use crate::widgets::ui;
+use crate::widgets::{figure, ui};
 
 pub const METRICS: [Key; 5] = [
     keys::PLAN_MOVES,

@@ -20,12 +20,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Display;
 use std::sync::Arc;
 
+use orrery_measure::answer::then;
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::collect::grouped;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::WallTime;
 
-use crate::answer::then;
 use crate::evidence::settings;
 use crate::ignore::{Field, Subject};
 use crate::keys;
