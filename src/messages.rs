@@ -23,6 +23,8 @@ pub fn format(
         orrery_session::keys::translations,
         orrery_content::keys::translations,
         orrery_figure::keys::translations,
+        orrery_review::keys::translations,
+        orrery_pictures::keys::translations,
         orrery_results::keys::translations,
     ];
     let mut parts = crates.into_iter().filter_map(|part| part(catalogue));

@@ -82,7 +82,9 @@ impl Cluster {
 
     /// The answer for the steps so far.
     pub fn answer(&self, language: &str) -> Result<JsValue, JsValue> {
-        to_js(&answer(ScenarioAnswer::of_steps(&self.interpreter, &self.gaps), language))
+        let mut own = ScenarioAnswer::of_steps(&self.interpreter);
+        own.limits.extend(self.gaps.iter().map(Gap::message));
+        to_js(&answer(own, language))
     }
 
     /// The present `assignment.json`, if there is one that brokers can read.

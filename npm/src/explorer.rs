@@ -1,14 +1,14 @@
 //! Exhaustive state exploration of a small cluster.
 
 use js_sys::Function;
-use orrery_figure::review;
 use orrery_measure::answer::{sentence, then};
 use orrery_model::base::messages::Message;
 use orrery_model::protocol::rules::Rules;
+use orrery_pictures::review;
 use orrery_results::simulation::{AgainstKaas, Explored};
+use orrery_review::Picture;
 use orrery_scenario as scenario;
 use orrery_scenario::overridden_rules;
-use orrery_session::review::Picture;
 use orrery_session::{TimedDesign, VERSION};
 use orrery_verify::counterexample::{Searched, Trade};
 use orrery_verify::explore::{Bounds, TwoSearches};

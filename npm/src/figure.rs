@@ -3,8 +3,8 @@
 use js_sys::Function;
 use orrery_figure as figure;
 use orrery_figure::Options;
-use orrery_figure::walkthrough::export;
 use orrery_model::base::cast::u64_of;
+use orrery_pictures::walkthrough::export;
 use orrery_scenario as scenario;
 use orrery_scenario::ParseOptions;
 use wasm_bindgen::prelude::*;
@@ -52,11 +52,11 @@ pub fn lookup_figure(
             group,
             options.partitions,
         );
-        return Ok(figure::of_kafka_lookup(&lookup, &style));
+        return Ok(orrery_pictures::lookup::of_kafka_lookup(&lookup, &style));
     };
     let (view, findings) =
         orrery_results::explain::route(&snapshot.0, volume, group, options).map_err(thrown)?;
-    Ok(figure::of_volume(volume, &view, options.rules, group, &findings, &style))
+    Ok(orrery_pictures::lookup::of_volume(volume, &view, options.rules, group, &findings, &style))
 }
 
 /// Draws a scenario that runs on top of the files of its snapshot.

@@ -65,7 +65,7 @@ pub fn plan(
     let on_step = || progress::report(on_step.as_ref(), steps.replace(steps.get() + 1) + 1, 0);
     let plan = plan_with(&snapshot.0, &Changes::from_json(changes), options, &on_step, |planned| {
         svg = style.map(|style| {
-            orrery_figure::plan::image(
+            orrery_pictures::plan::image(
                 &planned.rollout.plan,
                 &planned.draining,
                 &planned.answer,

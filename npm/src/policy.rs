@@ -34,7 +34,7 @@ pub fn may_open(path: &str) -> bool {
 #[wasm_bindgen(js_name = isSecret)]
 #[must_use]
 pub fn is_secret(path: &str) -> bool {
-    policy::is_secret(path)
+    orrery_model::kaas::file_names::is_secret(path)
 }
 
 /// Whether a path is that of a copy's manifest.

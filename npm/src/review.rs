@@ -3,14 +3,15 @@
 use std::collections::BTreeSet;
 
 use js_sys::Function;
-use orrery_analysis::volume::{File, RunningVersion, Volume, is_secret};
-use orrery_figure::review;
+use orrery_analysis::volume::{File, RunningVersion, Volume};
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::{Locale, Message};
+use orrery_model::kaas::file_names::is_secret;
+use orrery_pictures::review;
 use orrery_results::review::DesignReview;
+use orrery_review::{Picture, Review};
 use orrery_scenario as scenario;
 use orrery_scenario::ParseOptions;
-use orrery_session::review::{Picture, Review};
 use orrery_session::{Session, SessionError, keys};
 use wasm_bindgen::prelude::*;
 

@@ -1,5 +1,5 @@
 // The room that the page gives to the steps of the built-in walkthroughs, in both languages, on a laptop and on a phone.
-// src/stage/figure/tests/slides checks that every figure is whole in that room, and fills it.
+// src/tools/pictures/tests/slides checks that every figure is whole in that room, and fills it.
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";

@@ -73,8 +73,8 @@ fn a_message_is_formatted_only_for_output() {
         "tools/diagnose/answer/blocks.rs",
         "tools/diagnose/incident/expectation.rs",
         "stage/session/error.rs",
-        "stage/session/review/blocks.rs",
-        "stage/session/review/entries.rs",
+        "tools/review/blocks.rs",
+        "tools/review/entries.rs",
         "stage/session/walkthrough.rs",
     ];
     let mut formatting = files(r"\.text\(\)|\.text_in\(|Message::text|\.format\(Locale");

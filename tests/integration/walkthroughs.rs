@@ -2,11 +2,10 @@
 
 use std::sync::LazyLock;
 
-use orrery_content::BuiltIn;
-use orrery_content::Chapter;
-use orrery_figure::walkthrough::{ShownStep, export, show_all};
+use orrery_content::{BuiltIn, Chapter};
 use orrery_input::log::is_diagnosable;
 use orrery_model::base::messages::Locale;
+use orrery_pictures::walkthrough::{ShownStep, export, show_all};
 use orrery_scenario as scenario;
 use orrery_scenario::Outcome;
 use orrery_scenario::walkthrough::{FigureKind, Step, Text};

@@ -16,6 +16,7 @@ use orrery_scenario as scenario;
 use orrery_scenario::Flavor;
 use orrery_session::view::compose::{Composer, Draft, Script};
 use orrery_session::{Edit, NewGroups, Session, Systems};
+use orrery_snapshot::session_of_tables;
 use orrery_testing::{golden, read, tests};
 use serde_json::json;
 use sha2::{Digest, Sha256};
@@ -184,7 +185,8 @@ fn opened_sessions() {
     let names = ["faults/two-down", "healthy/members", "healthy/state"];
     let path = |name| tests().join(format!("cases/kafka-tables/{name}.txt"));
     let input = names.map(|name| read(&path(name))).concat();
-    let tables = Session::of_tables(&Tables::read([("input", &*input)]).unwrap());
+    let tables =
+        session_of_tables(&Tables::read([("input", &*input)]).unwrap(), &Default::default());
     let mut text = String::new();
     for session in [Session::example(), tables.unwrap().finish()] {
         let file = session.unwrap().to_scenario("s").unwrap();

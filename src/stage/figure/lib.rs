@@ -1,4 +1,4 @@
-//! Lays out figures as shapes. The page renders the shapes, and [`Sheet`] writes them as SVG.
+//! Lays out the figures of a cluster and a group as shapes. The page renders the shapes, and [`Sheet`] writes them as SVG.
 //!
 //! It only lays out and words what the other crates compute. It has no DOM, and measures text with a table of glyph widths.
 //!
@@ -13,28 +13,21 @@
 //! ```
 #![cfg_attr(not(test), deny(clippy::disallowed_fields))]
 
-pub mod blockage;
 pub mod chart;
 pub mod cluster;
-pub mod copies;
-mod draw;
+pub mod draw;
 pub mod group;
-pub mod incident;
 mod legend;
 mod marks;
 pub mod offsets;
 mod options;
-pub mod overview;
 mod phase_name;
 pub mod placement;
-pub mod plan;
 pub mod records;
-pub mod review;
-mod route;
+pub mod route;
 mod sheet;
 mod standalone;
 pub mod timeline;
-pub mod walkthrough;
 
 /// The keys of the messages in `messages/`.
 pub mod keys {
@@ -52,7 +45,7 @@ pub use self::draw::{Area, Element, Palette, Shape, patterns};
 pub use self::marks::Mark;
 pub use self::options::{Options, parse_options};
 pub use self::sheet::Sheet;
-pub use self::standalone::{of_deployment, of_kafka_lookup, of_scenario, of_volume};
+pub use self::standalone::{changed_rules, image_with_lead, of_deployment, of_scenario};
 
 /// A figure, or a part of one. All coordinates are pixels from the top left of the whole figure.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -132,18 +125,18 @@ pub struct Frame {
 
 /// The optional parts that a figure shows. `None` stands for all.
 #[derive(Clone, Copy, Debug)]
-struct Parts<'a>(Option<&'a [Part]>);
+pub struct Parts<'a>(pub Option<&'a [Part]>);
 
 impl Parts<'_> {
     const ALL: Self = Self(None);
 
-    fn has(self, part: Part) -> bool {
+    pub fn has(self, part: Part) -> bool {
         self.0.is_none_or(|parts| parts.contains(&part))
     }
 }
 
 impl Figure {
-    fn new(subject: Subject, area: Area) -> Self {
+    pub fn new(subject: Subject, area: Area) -> Self {
         Self { subject, area, ..Self::default() }
     }
 
@@ -157,7 +150,7 @@ impl Figure {
         heading
     }
 
-    fn add(&mut self, shape: Shape) {
+    pub fn add(&mut self, shape: Shape) {
         self.shapes.push(shape);
     }
 
@@ -170,7 +163,7 @@ impl Figure {
 }
 
 impl Frame {
-    fn say(self, message: impl Into<Message>) -> String {
+    pub fn say(self, message: impl Into<Message>) -> String {
         message.into().text_in(self.locale)
     }
 }

@@ -42,7 +42,7 @@ impl Default for Options {
 }
 
 impl Options {
-    pub(super) fn frame(&self, height: i32) -> Frame {
+    pub fn frame(&self, height: i32) -> Frame {
         Frame { width: self.width.into(), height, locale: self.locale }
     }
 }

@@ -1,10 +1,7 @@
 //! Whole images for scripts: a figure with its conclusion, warnings and assumptions.
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use orrery_analysis::tables::Explanation;
-use orrery_input::volume::Volume;
 use orrery_measure::deployment::DeploymentComparison;
 use orrery_measure::ownership::Ownership;
 use orrery_model::base::cast::u64_of;
@@ -13,7 +10,6 @@ use orrery_model::base::error::ModelError;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 use orrery_model::client::ImpactTotals;
-use orrery_model::kaas::ownership::View;
 use orrery_model::protocol::event::{Event, EventKind};
 use orrery_model::protocol::rules::Rules;
 use orrery_scenario::{Playback, Scenario, variant_name};
@@ -21,9 +17,7 @@ use orrery_session::{Headline, Job, Scene, Session, status};
 
 use super::chart::{self, Track};
 use super::cluster::{self, ClusterOptions, ClusterState, Source};
-use super::draw::{Area, Colour, Shape};
 use super::group::{self, GroupOptions, GroupState};
-use super::route::{self, Route};
 use super::{Figure, Options, Parts, Sheet};
 use crate::keys;
 
@@ -33,9 +27,6 @@ const REJECTED_STEPS_MAX: usize = 3;
 const DEPLOYMENT_BASE_HEIGHT: i32 = 90;
 const PROTOCOL_HEIGHT: i32 = 170;
 const OWNERSHIP_HEIGHT: i32 = 320;
-const ROUTE_MARGIN: i32 = 14;
-const ROUTE_TOP: i32 = 8;
-const ROUTE_FONT_SIZE: i32 = 13;
 
 /// A deployment under each protocol.
 #[must_use]
@@ -52,70 +43,6 @@ pub fn of_deployment(comparison: &DeploymentComparison, options: &Options) -> St
         &answer.notes,
         options,
     )
-}
-
-/// The route of a group through a volume's assignment, and the volume's other groups.
-#[must_use]
-pub fn of_volume(
-    volume: &Volume,
-    view: &View,
-    rules: Rules,
-    group: &str,
-    findings: &[Message],
-    options: &Options,
-) -> String {
-    let pinned = view.assignment().consumer_groups.iter().map(|entry| entry.group_id.clone());
-    let files = volume.groups.iter().map(|file| file.group_id.as_str().into());
-    let ids: BTreeSet<Arc<str>> = pinned.chain(files).collect();
-    let scene = Scene::of_assignment(view, &ids);
-    let shown_options =
-        ClusterOptions { group: Some(group), ..ClusterOptions::new(options.frame(0), &scene) };
-    let figure = cluster::draw(&ClusterState::of_assignment(&scene, view), shown_options);
-    let title = match view.coordinator(group) {
-        Some(broker) if view.serves(broker) => {
-            Message::new(keys::FIGURE_COORDINATES).with("broker", shown(broker))
-        }
-        _ => Message::new(keys::FIGURE_UNSERVED),
-    };
-    let warnings = [changed_rules(rules).as_slice(), findings].concat();
-    image(
-        &title.with("group", shown(group)),
-        &warnings,
-        &figure,
-        &[keys::FIGURE_AS_LISTED.into()],
-        options,
-    )
-}
-
-/// The route of a group in Apache Kafka, as far as the tables show it.
-#[must_use]
-pub fn of_kafka_lookup(explanation: &Explanation, options: &Options) -> String {
-    let leader = explanation.coordinator.as_deref();
-    let detail = match (leader, explanation.served) {
-        (Some(leader), _) => Message::new(keys::FIGURE_LEADER)
-            .with("broker", shown(&orrery_scenario::Flavor::Kafka.broker_name(leader))),
-        (None, Some(_)) => keys::FIGURE_NO_LEADER.into(),
-        (None, None) => keys::FIGURE_LEADER_UNKNOWN.into(),
-    };
-    let route = Route::of_partition(
-        &explanation.group_id,
-        (explanation.partition, explanation.partitions),
-        leader,
-        (detail, Colour::DIM),
-    );
-    let frame = options.frame(0);
-    let heading =
-        Area::new(ROUTE_MARGIN, ROUTE_TOP, frame.width - 2 * ROUTE_MARGIN, route::HEADING_HEIGHT);
-    let height = route::boxes_height(heading.width);
-    let boxes = Area::new(ROUTE_MARGIN, heading.bottom(), heading.width, height);
-    let mut figure =
-        route.figure(frame, Area::new(0, 0, frame.width, boxes.bottom() + ROUTE_MARGIN));
-    figure.add(Shape::panel(figure.area));
-    route.draw_heading(frame, heading, ROUTE_FONT_SIZE, &mut figure);
-    route.draw_boxes(frame, boxes, false, &mut figure);
-    let findings: Vec<_> =
-        explanation.findings.iter().map(|finding| finding.message.clone()).collect();
-    image(&explanation.headline, &findings, &figure, &explanation.unchecked, options)
 }
 
 const fn changes_routing(event: &Event) -> bool {
@@ -254,7 +181,7 @@ fn draw_placement(session: &Session, group: Option<&str>, options: &Options, she
 
 /// One warning for each rule that is not kaas' own.
 #[must_use]
-fn changed_rules(design: Rules) -> Vec<Message> {
+pub fn changed_rules(design: Rules) -> Vec<Message> {
     let warning = |(rule, variant)| {
         let key = match orrery_model::protocol::design::is_proposed(rule) {
             true => keys::FIGURE_PROPOSED_RULE,
@@ -267,18 +194,9 @@ fn changed_rules(design: Rules) -> Vec<Message> {
     design.changes().map(warning).collect()
 }
 
-fn image(
-    title: &Message,
-    warnings: &[Message],
-    figure: &Figure,
-    notes: &[Message],
-    options: &Options,
-) -> String {
-    image_with_lead(title, &[], warnings, figure, notes, options)
-}
-
 /// `lead` has the lines below the title.
-fn image_with_lead(
+#[must_use]
+pub fn image_with_lead(
     title: &Message,
     lead: &[Message],
     warnings: &[Message],

@@ -103,7 +103,7 @@ pub enum ConsumerChange {
 }
 
 impl Action {
-    pub(super) fn new(at: Millis, steps: &[Json], is_edit: bool) -> Arc<Self> {
+    pub fn new(at: Millis, steps: &[Json], is_edit: bool) -> Arc<Self> {
         let commands = steps.iter().filter(|step| is_command(step));
         let steps: Vec<_> =
             commands.map(|step| without(step, &["at", "response", "pending"])).collect();

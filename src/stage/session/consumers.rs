@@ -128,7 +128,7 @@ impl Session {
 }
 
 /// The part of a group id that is valid in a consumer id.
-pub(super) fn id_prefix(group: &str) -> String {
+pub fn id_prefix(group: &str) -> String {
     let words = group.split(|c: char| !c.is_ascii_alphanumeric() && c != '_');
     let words: Vec<_> = words.filter(|word| !word.is_empty()).collect();
     if words.is_empty() {

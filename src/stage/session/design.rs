@@ -152,18 +152,18 @@ impl TimedDesign {
     }
 
     /// The interval of the controller's liveness check.
-    pub(crate) const fn alive_check_ms(self) -> Millis {
+    pub const fn alive_check_ms(self) -> Millis {
         let [_, alive_check, ..] = self.intervals;
         alive_check
     }
 
     /// Whether the events of a review come at the same times as in kaas, and so after the same commits.
-    pub(crate) fn keeps_pace(self) -> bool {
+    pub fn keeps_pace(self) -> bool {
         self.alive_check_ms() == Self::default().alive_check_ms() && self.slower_by_ms() == 0
     }
 
     /// How much longer than in kaas a change of brokers can take to reach all brokers: a status report, a liveness check and a file poll.
-    pub(crate) fn slower_by_ms(self) -> Millis {
+    pub fn slower_by_ms(self) -> Millis {
         let reaction = |Self { intervals: [status, alive_check, file_poll, _], .. }| {
             status + alive_check + file_poll
         };
@@ -231,7 +231,7 @@ impl Session {
         self.replay(self.changes_to(design), self.end(), Systems::Kaas, &self.as_branch())
     }
 
-    pub(crate) fn changes_to(&self, design: TimedDesign) -> Vec<Change> {
+    pub fn changes_to(&self, design: TimedDesign) -> Vec<Change> {
         let version = (design.design.version != self.design().version).then(|| DesignChange {
             rule: VERSION,
             value: design.design.version.as_str().to_owned(),
@@ -244,7 +244,7 @@ impl Session {
 
     /// Simulates the session with further changes, up to `end` and then until its last action has settled.
     /// It starts from the frames that it shares with `earlier`.
-    pub(crate) fn replay(
+    pub fn replay(
         &self,
         changes: Vec<Change>,
         end: Millis,

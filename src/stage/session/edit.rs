@@ -20,9 +20,9 @@ use crate::keys;
 
 /// The least time between a kill and the next edit, so that the failover is also complete in a
 /// system that is shown only later. The slowest is that of kaas' controller.
-pub(super) const FAILOVER_MS: Millis = 25_000;
+pub const FAILOVER_MS: Millis = 25_000;
 /// The same for the other changes of brokers and groups, which end with a rebalance.
-pub(super) const REBALANCE_MS: Millis = 10_000;
+pub const REBALANCE_MS: Millis = 10_000;
 
 /// The same after the start of consumers that commit. They have then all joined and committed, under any protocol and in either system.
 const REST_MS: Millis = 40_000;
@@ -298,7 +298,7 @@ impl Session {
 
     /// The virtual time of an edit made at the position. At the end of the session, the edit is
     /// delayed until the cluster is at rest, also in the variants that a comparison may show later.
-    pub(super) fn edit_time(&self) -> Millis {
+    pub fn edit_time(&self) -> Millis {
         let follows = self.is_at_end() && !self.is_manual();
         let earliest = match self.actions().last().filter(|last| last.is_edit && follows) {
             Some(last) if matches!(last.kind, ActionKind::Kill(_)) => last.at + FAILOVER_MS,

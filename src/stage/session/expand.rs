@@ -37,7 +37,7 @@ impl Edit {
 
 impl Session {
     /// The steps of an edit at the position. Edits that change the list of actions have none.
-    pub(super) fn expand(&self, edit: &Edit) -> Result<Vec<Json>, SessionError> {
+    pub fn expand(&self, edit: &Edit) -> Result<Vec<Json>, SessionError> {
         let steps = self.steps_for(edit)?;
         if steps.is_empty() {
             return Err(Message::new(keys::SESSION_NO_CHANGE).into());
@@ -154,7 +154,7 @@ impl Session {
     }
 
     /// The kaas cluster at the position.
-    pub(super) fn kaas(&self) -> Result<&Arc<Cluster>, ModelError> {
+    pub fn kaas(&self) -> Result<&Arc<Cluster>, ModelError> {
         self.primary().simulation().system().kaas()
     }
 
@@ -197,7 +197,7 @@ impl Session {
     }
 
     /// The registered brokers, by node id.
-    pub(super) fn brokers(&self) -> Vec<Arc<str>> {
+    pub fn brokers(&self) -> Vec<Arc<str>> {
         let mut brokers = self.primary().simulation().cluster().all_brokers();
         brokers.sort_by_cached_key(crate::broker_order);
         brokers

@@ -122,7 +122,7 @@ impl Job {
     }
 
     /// Has the completed session play from the start of an action.
-    pub(super) const fn playing(mut self, action: usize) -> Self {
+    pub const fn playing(mut self, action: usize) -> Self {
         self.destination = Destination::Play(action);
         self
     }

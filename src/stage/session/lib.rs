@@ -49,16 +49,13 @@ mod projection;
 mod ranking;
 mod real_members;
 mod record;
-pub mod review;
 mod rolling;
 mod run;
 mod scene;
 mod script;
 mod settle;
-pub mod snapshot;
 pub mod status;
 mod story;
-mod tables;
 mod timeline;
 mod transport;
 mod trial;
@@ -90,10 +87,10 @@ pub use answer::{
 };
 pub use assignment::{AssignmentCheck, UnknownBroker};
 pub use checkpoint::Checkpoint;
-pub use consumers::default_settings;
+pub use consumers::{default_settings, id_prefix};
 pub use design::{DesignChange, TIMERS, TimedDesign, VERSION};
 pub use difference::{Difference, Milestone};
-pub use edit::{Edit, NewGroups};
+pub use edit::{Edit, FAILOVER_MS, NewGroups, REBALANCE_MS};
 pub use effects::SideEffects;
 pub use error::SessionError;
 pub use file::end_marker;
@@ -119,7 +116,6 @@ pub use script::Change;
 use serde::{Deserialize, Serialize};
 pub use status::ConsumerStatus;
 pub use story::{Story, StoryLine};
-pub use tables::TABLE_CONSUMERS_MAX;
 pub use timeline::Position;
 pub use workload::COMMITTING_CONSUMERS_MAX;
 
@@ -236,6 +232,12 @@ impl Session {
     #[must_use]
     pub fn rules(&self) -> Rules {
         self.design()
+    }
+
+    /// Whether both are edits of one start.
+    #[must_use]
+    pub fn has_origin_of(&self, other: &Self) -> bool {
+        Arc::ptr_eq(&self.history.origin, &other.history.origin)
     }
 
     /// The initial files of the shared volume.

@@ -92,6 +92,14 @@ impl Session {
         Job::new(history, systems, None, Destination::END)
     }
 
+    /// The cluster of a scenario's head after these steps, at the time `end`.
+    ///
+    /// # Errors
+    /// The head is invalid, or the cluster exceeds a limit.
+    pub fn of_steps(head: Json, steps: Vec<Json>, end: Millis) -> Result<Job, SessionError> {
+        Job::opening(EditHistory::new(Origin::new(head, Files::new())?.with_steps(steps), end))
+    }
+
     /// The cluster of a volume. A volume does not record what brokers have in memory, so each
     /// pinned group is assumed to be on its broker. Periodic tasks start with the first edit that
     /// needs them, so that the files are shown as they are.

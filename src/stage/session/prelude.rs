@@ -1,8 +1,8 @@
 //! The state and the steps from which a lab starts.
 
-use orrery_input::policy::is_secret;
 use orrery_model::base::json::Json;
 use orrery_model::base::time::Millis;
+use orrery_model::kaas::file_names::is_secret;
 use orrery_model::sim::Simulation;
 use orrery_scenario::value::{members, object, string, text_of, with, without};
 use orrery_scenario::written::{ClusterCommand, ClusterStep, WrittenStep};

@@ -12,7 +12,7 @@ use crate::keys;
 
 impl Session {
     /// The actions that restart the running brokers.
-    pub(super) fn restart_actions(&self) -> Result<Vec<Arc<Action>>, SessionError> {
+    pub fn restart_actions(&self) -> Result<Vec<Arc<Action>>, SessionError> {
         if self.is_manual() {
             return Err(Message::new(keys::SESSION_RESTART_MANUAL).into());
         }

@@ -10,7 +10,7 @@ use orrery_analysis::registry::{self, Kind};
 use orrery_model::base::messages::Locale;
 use orrery_scenario as scenario;
 use orrery_scenario::{Outcome, ParseOptions, Playback, Scenario, ScenarioError, Step};
-use orrery_session::snapshot::Check;
+use orrery_snapshot::Check;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 

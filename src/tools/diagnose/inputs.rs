@@ -9,13 +9,14 @@ use orrery_input::detect::{Format, is_log};
 use orrery_input::log::{
     Decoder, Ending, LINE_BYTES_MAX, Scanner, Store, archive_limit, undecoded_line,
 };
-use orrery_input::policy::{Limits, ROOT_DIR, is_partition_file, is_secret, may_open};
+use orrery_input::policy::{Limits, ROOT_DIR, is_partition_file, may_open};
 use orrery_input::settings::{self, RefusedValue, Settings};
 use orrery_input::tables::NamedText;
 use orrery_input::volume::{FileView, Volume};
 use orrery_input::{self as input, InputError, Opened, Text, tables};
 use orrery_model::base::cast::{u32_of, u64_of};
 use orrery_model::base::messages::{Locale, Message};
+use orrery_model::kaas::file_names::is_secret;
 use orrery_model::protocol::version::Version;
 
 use super::snapshots::VolumeState;

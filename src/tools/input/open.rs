@@ -6,6 +6,7 @@ use std::io::{self, BufReader, Read};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::json::shortened;
 use orrery_model::base::messages::{Locale, Message};
+use orrery_model::kaas::file_names::is_secret;
 use orrery_model::kaas::files::ASSIGNMENT;
 use rawzip::RangeReader;
 
@@ -14,7 +15,7 @@ use super::compression::{Gzip, Zstd};
 use super::detect::{Format, is_archive_name};
 use super::error::{LONG_ZSTD, OTHER_TABLE, QUOTED_TABLE, SHORTENED, WRAPPED};
 use super::paste::{is_shortened, is_wrapped};
-use super::policy::{Limits, Problem, STREAM_BYTES_MAX, is_at_top, is_secret};
+use super::policy::{Limits, Problem, STREAM_BYTES_MAX, is_at_top};
 use super::settings::is_settings;
 use super::signature::{HEAD_BYTES, LAYERS_MAX, Signature, turns_to_utf16};
 use super::tables::{belongs_to_tables, is_table};

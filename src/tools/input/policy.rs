@@ -30,8 +30,6 @@ pub struct Layout {
     pub folders: &'static [&'static str],
     /// Suffixes of the files that kaas writes in those directories.
     pub endings: &'static [&'static str],
-    /// Files with credentials or access rules, which are never opened.
-    pub secrets: &'static [&'static str],
     /// Where a pod has this directory: on the data volume, or on a control plane volume.
     pub mounts: &'static [&'static str],
 }
@@ -47,7 +45,6 @@ pub const LAYOUT: Layout = Layout {
         "marker_queue",
     ],
     endings: &[".json", ".json.tmp"],
-    secrets: &["credentials.json", "acls.json"],
     mounts: &["data/__cluster", "cluster"],
 };
 
@@ -65,23 +62,6 @@ pub fn may_open(path: &str) -> bool {
 #[must_use]
 pub fn is_at_top(name: &str, is_last: bool) -> bool {
     LAYOUT.folders.contains(&name) || (is_last && LAYOUT.files.contains(&name))
-}
-
-/// Whether `path` is a credentials or ACL file, or a copy such as `credentials (1).json`. Such a
-/// file is not opened even if the user names it explicitly.
-#[must_use]
-pub fn is_secret(path: &str) -> bool {
-    let (parent, name) = path.rsplit_once('/').unwrap_or(("", path));
-    let is_copy = |secret: &&str| {
-        let stem = secret.strip_suffix(".json").unwrap_or(secret);
-        name.split_at_checked(stem.len()).is_some_and(|(start, rest)| {
-            start.eq_ignore_ascii_case(stem)
-                && !rest.starts_with(|ch: char| ch.is_alphanumeric() || matches!(ch, '-' | '_'))
-        })
-    };
-    // A consumer group may be named "credentials".
-    let is_offsets_file = parent.split('/').any(|dir| dir == "__consumer_offsets");
-    !is_offsets_file && LAYOUT.secrets.iter().any(is_copy)
 }
 
 /// Whether a file is named after an offset, as the segments, indexes and snapshots of a partition are.

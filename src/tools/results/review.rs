@@ -6,10 +6,10 @@ use orrery_analysis::judge::Gate;
 use orrery_measure::answer as source;
 use orrery_model::base::doc::Block;
 use orrery_model::base::messages::{Locale, Localize, Message};
-use orrery_session::DesignChange;
-use orrery_session::review::{
+use orrery_review::{
     Comparison, Event, EventRows, GuaranteeRow, Metric, Picture, Row, Side, Trend,
 };
+use orrery_session::DesignChange;
 use orrery_verify::explore::Verdict;
 use orrery_verify::offsets::situation::{Situation, Table};
 use orrery_verify::sequence::design_name;

@@ -366,7 +366,7 @@ test("the command line uses every message of its catalogue and no missing one", 
   const isUsed = (key) => new RegExp(`">?${key.replace(/^column-/, "")}"`).test(code) || read("npm/shared/messages/en/cli.ftl").includes(`{ ${key} }`);
   assert.deepEqual(english.filter((key) => !isUsed(key)), [], "unused");
   const used = code.match(/(?<=(sentence|refuse|progress)\(")[^"]+|(?<=")(help|usage|show|gate|learn|claims)-[a-z-]+(?=")/g);
-  const known = [...english, ...keys("en/package"), ...keys("en/diagnose", "src/tools/diagnose"), ...keys("en/core", "src/tools/analysis"), ...keys("en/core", "src/stage/session")];
+  const known = [...english, ...keys("en/package"), ...keys("en/diagnose", "src/tools/diagnose"), ...keys("en/core", "src/tools/analysis"), ...keys("en/core", "src/stage/session"), ...keys("en/core", "src/core/measure"), ...keys("en/core", "src/tools/review")];
   assert.deepEqual(used.filter((key) => !known.includes(key)), [], "missing");
   assert.deepEqual(keys("zh/cli").sort(), english.sort(), "translated");
 });

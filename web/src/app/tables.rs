@@ -7,7 +7,7 @@ use orrery_analysis::volume::File;
 use orrery_analysis::volume::report::ReportAnswer;
 use orrery_input::copy::{Extras, outer_path};
 use orrery_input::tables::Tables;
-use orrery_session::TABLE_CONSUMERS_MAX;
+use orrery_snapshot::TABLE_CONSUMERS_MAX;
 
 use crate::app::Open;
 use crate::app::copy::OpenedCopy;

@@ -1,9 +1,9 @@
 //! Presents the replay of a drill.
 
 use orrery_diagnose::incident::{Cause, FAULT_AT, FixTrial};
-use orrery_figure::walkthrough::ShownStep;
 use orrery_measure::answer::then;
 use orrery_measure::ownership::Ownership;
+use orrery_pictures::walkthrough::ShownStep;
 use orrery_scenario::walkthrough::{Comparison, FigureKind, Step};
 use serde_json::Value;
 use yew::prelude::*;

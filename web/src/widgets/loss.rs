@@ -4,7 +4,7 @@ use orrery_measure::answer::Answer;
 use orrery_model::kaas::cluster::Loss;
 use orrery_model::protocol::rules::Rules;
 use orrery_model::protocol::version::Version;
-use orrery_session::review::Picture;
+use orrery_review::Picture;
 use orrery_verify::offsets::Names;
 use orrery_verify::offsets::situation::Situation;
 use yew::prelude::*;

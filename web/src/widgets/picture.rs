@@ -1,7 +1,7 @@
 //! The pictures of a design review in the page, and the cells of its table of offsets.
 
-use orrery_figure::review;
-use orrery_session::review::Picture;
+use orrery_pictures::review;
+use orrery_review::Picture;
 use orrery_verify::counterexample::Counterexample;
 use orrery_verify::offsets::situation::Outcome;
 use yew::prelude::*;

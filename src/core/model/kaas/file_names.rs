@@ -1,4 +1,4 @@
-//! The names of offsets files.
+//! The names of offsets files, and of those with kaas' secrets.
 //!
 //! Source: kaas-rs/kaas 44f5471 and kaas-rs/kaas-broker 1fff0b86, offset_store.rs.
 
@@ -10,6 +10,8 @@ use crate::protocol::version::Version;
 pub(super) const OFFSETS: &str = "__consumer_offsets";
 /// The longest name of an offsets file in bytes, without `.json`. A write adds `.json.tmp`.
 pub const NAME_MAX: usize = 255 - 9;
+/// The files with credentials or access rules, which are never opened.
+const SECRETS: [&str; 2] = ["credentials.json", "acls.json"];
 /// `%` is first, because the others introduce one.
 const ESCAPES: [(char, &str); 3] = [('%', "%25"), ('/', "%2F"), ('\0', "%00")];
 
@@ -71,6 +73,23 @@ impl Event {
 fn offsets_stem(path: &str) -> Option<&str> {
     let name = path.strip_prefix(OFFSETS)?.strip_prefix('/')?;
     name.strip_suffix(".json").filter(|stem| !stem.contains('/'))
+}
+
+/// Whether `path` is a credentials or ACL file, or a copy such as `credentials (1).json`. Such a
+/// file is not opened even if the user names it explicitly.
+#[must_use]
+pub fn is_secret(path: &str) -> bool {
+    let (parent, name) = path.rsplit_once('/').unwrap_or(("", path));
+    let is_copy = |secret: &&str| {
+        let stem = secret.strip_suffix(".json").unwrap_or(secret);
+        name.split_at_checked(stem.len()).is_some_and(|(start, rest)| {
+            start.eq_ignore_ascii_case(stem)
+                && !rest.starts_with(|ch: char| ch.is_alphanumeric() || matches!(ch, '-' | '_'))
+        })
+    };
+    // A consumer group may be named "credentials".
+    let is_offsets_file = parent.split('/').any(|dir| dir == OFFSETS);
+    !is_offsets_file && SECRETS.iter().any(is_copy)
 }
 
 #[cfg(test)]

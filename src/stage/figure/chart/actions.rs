@@ -18,7 +18,7 @@ const LABEL_DROP: i32 = 14;
 
 impl Track {
     /// Marks these actions. Of those whose labels collide, only the first in the list is marked.
-    pub(crate) fn with_actions(mut self, mut actions: Vec<(Millis, Message)>) -> Self {
+    pub fn with_actions(mut self, mut actions: Vec<(Millis, Message)>) -> Self {
         actions.retain(|(at, _)| (self.ownership.start..=self.ownership.end).contains(at));
         self.kept = Vec::from_iter(actions.iter().map(|(at, _)| *at..at + EFFECT_MS));
         Self { actions, ..self }

@@ -123,7 +123,7 @@ impl Track {
         Self { stretch, ..self }
     }
 
-    pub(crate) fn titled(self, title: String) -> Self {
+    pub fn titled(self, title: String) -> Self {
         Self { title, ..self }
     }
 

@@ -125,7 +125,7 @@ fn share(length: i32, count: usize, gap: i32) -> i32 {
 }
 
 /// Whether a frame is wide enough for the full form.
-pub(crate) fn fits_full(frame: Frame, cards: usize) -> bool {
+pub fn fits_full(frame: Frame, cards: usize) -> bool {
     let room = content_area(frame.width).width - labels_width(text_size(frame));
     frame.width >= ROW_WIDTH_MIN && share(room, cards, gap(cards)) >= FULL_CARD_WIDTH_MIN
 }

@@ -31,7 +31,7 @@ use serde::{Deserialize, Serialize};
 use self::card::Card;
 pub use self::cells::Cells;
 pub use self::inputs::{FileControl, Input};
-pub(crate) use self::layout::fits_full;
+pub use self::layout::fits_full;
 use self::layout::{FULL_HEIGHT_MIN, Layout};
 pub use self::state::ClusterState;
 pub(super) use self::state::Source;

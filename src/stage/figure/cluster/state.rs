@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use orrery_analysis::overview::Diagnosed;
+use orrery_measure::answer::Diagnosed;
 use orrery_model::base::cast::u32_of;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::ownership::View;
@@ -166,7 +166,7 @@ impl<'a> ClusterState<'a> {
         }
     }
 
-    pub(crate) fn of_assignment(scene: &'a Scene, view: &'a View) -> Self {
+    pub fn of_assignment(scene: &'a Scene, view: &'a View) -> Self {
         Self {
             scene,
             source: Source::Assignment(view),

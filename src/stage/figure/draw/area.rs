@@ -1,6 +1,6 @@
 //! Positions and lengths, in whole pixels so that every platform draws the same.
 
-pub(crate) type Point = (i32, i32);
+pub type Point = (i32, i32);
 
 /// A rectangle.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -34,31 +34,31 @@ impl Area {
         self.y + self.height
     }
 
-    pub(crate) const fn centre_x(self) -> i32 {
+    pub const fn centre_x(self) -> i32 {
         self.x + self.width / 2
     }
 
-    pub(crate) const fn centre_y(self) -> i32 {
+    pub const fn centre_y(self) -> i32 {
         self.y + self.height / 2
     }
 
-    pub(crate) fn around((x, y): Point, radius: i32) -> Self {
+    pub fn around((x, y): Point, radius: i32) -> Self {
         Self::new(x - radius, y - radius, 2 * radius, 2 * radius)
     }
 }
 
 /// Converts a count so that it can multiply a length. No figure comes near the upper bound.
-pub(crate) fn px(count: usize) -> i32 {
+pub fn px(count: usize) -> i32 {
     i32::try_from(count.min(1 << 20)).unwrap_or_default()
 }
 
 /// How many items of a size fit into a length.
-pub(crate) fn slots(length: i32, size: i32) -> usize {
+pub fn slots(length: i32, size: i32) -> usize {
     usize::try_from(length / size.max(1)).unwrap_or_default()
 }
 
 /// The share `value / whole` of a length, rounded, and at most the length.
-pub(crate) fn scaled(value: u64, whole: u64, length: i32) -> i32 {
+pub fn scaled(value: u64, whole: u64, length: i32) -> i32 {
     let length = u128::from(length.max(0).unsigned_abs());
     let whole = u128::from(whole.max(1));
     let share = (u128::from(value).min(whole) * length + whole / 2) / whole;

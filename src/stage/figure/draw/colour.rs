@@ -15,7 +15,7 @@ pub enum Palette {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Colour(&'static [&'static str; 3]);
+pub struct Colour(&'static [&'static str; 3]);
 
 impl Colour {
     pub const BACKGROUND: Self = Self(&["bg", "#f3f4f8", "#0b1017"]);

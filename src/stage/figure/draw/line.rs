@@ -5,7 +5,7 @@ use super::{Colour, Point, Shape};
 const HEAD_LENGTH: i32 = 8;
 
 /// A line with its final direction, which orients an arrowhead.
-pub(crate) struct Line {
+pub struct Line {
     data: String,
     before_end: Point,
     end: Point,

@@ -35,7 +35,7 @@ pub(super) enum Fill {
 /// A texture, so that no meaning rests on colour alone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "lowercase")]
-pub(crate) enum Pattern {
+pub enum Pattern {
     Unconsumed,
     Duplicate,
     Stalled,
@@ -47,25 +47,25 @@ impl Shape {
         Self { geometry, fill: Fill::None, stroke: None, dashes: None, opacity: 100, class: "" }
     }
 
-    pub(crate) const fn rect(area: Area, radius: i32) -> Self {
+    pub const fn rect(area: Area, radius: i32) -> Self {
         Self::new(Geometry::Rect(area, radius))
     }
 
-    pub(crate) fn circle(centre: Point, radius: i32) -> Self {
+    pub fn circle(centre: Point, radius: i32) -> Self {
         Self::rect(Area::around(centre, radius), radius)
     }
 
-    pub(crate) fn path(data: impl Into<String>) -> Self {
+    pub fn path(data: impl Into<String>) -> Self {
         Self::icon((0, 0), data)
     }
 
     /// A path whose coordinates count from `origin`.
-    pub(crate) fn icon(origin: Point, data: impl Into<String>) -> Self {
+    pub fn icon(origin: Point, data: impl Into<String>) -> Self {
         Self::new(Geometry::Path(origin, data.into()))
     }
 
     /// The white box that a figure or a broker stands on.
-    pub(crate) fn panel(area: Area) -> Self {
+    pub fn panel(area: Area) -> Self {
         Self::rect(area, CARD_RADIUS).fill(Colour::SURFACE).stroke(Colour::LINE, 1)
     }
 
@@ -83,7 +83,7 @@ impl Shape {
         Some(Area::new(left, top, text.width(), text.height()))
     }
 
-    pub(crate) fn fill(self, colour: Colour) -> Self {
+    pub fn fill(self, colour: Colour) -> Self {
         Self { fill: Fill::Solid(colour), ..self }
     }
 
@@ -91,23 +91,23 @@ impl Shape {
         Self { fill: Fill::Pattern(pattern), ..self }
     }
 
-    pub(crate) fn stroke(self, colour: Colour, width: i32) -> Self {
+    pub fn stroke(self, colour: Colour, width: i32) -> Self {
         Self { stroke: Some((colour, width)), ..self }
     }
 
-    pub(crate) fn dashed(self) -> Self {
+    pub fn dashed(self) -> Self {
         self.dashes(5, 4)
     }
 
-    pub(crate) fn dashes(self, dash: i32, gap: i32) -> Self {
+    pub fn dashes(self, dash: i32, gap: i32) -> Self {
         Self { dashes: Some((dash, gap)), ..self }
     }
 
-    pub(crate) fn opacity(self, opacity: u8) -> Self {
+    pub fn opacity(self, opacity: u8) -> Self {
         Self { opacity, ..self }
     }
 
-    pub(crate) fn class(self, class: &'static str) -> Self {
+    pub fn class(self, class: &'static str) -> Self {
         Self { class, ..self }
     }
 

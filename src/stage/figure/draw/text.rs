@@ -7,7 +7,7 @@ use super::shape::{Geometry, Shape};
 use super::{Colour, LEADING, TEXT_SIZE, px};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Text {
+pub struct Text {
     pub(super) lines: Vec<String>,
     pub(super) size: i32,
     pub(super) is_bold: bool,

@@ -15,7 +15,7 @@ use super::state::{Source, shares_a_member_id};
 use crate::Parts;
 
 #[derive(Clone, Debug, Default)]
-pub(super) struct Focus {
+pub struct Focus {
     pub(super) phase_name: Option<PhaseName>,
     parts: Option<Vec<Part>>,
     /// The present phase, if it is about this group's members.
@@ -87,7 +87,7 @@ impl GroupState {
     }
 
     /// Draws the member ids if they collide in a run that stands beside this one.
-    pub(crate) fn beside(mut self, other: &Run) -> Self {
+    pub fn beside(mut self, other: &Run) -> Self {
         if let Source::Simulated(_, group) = &self.source {
             self.shows_member_ids |= shares_a_member_id(other.playback().last_state(), group);
         }

@@ -2,15 +2,14 @@
 
 mod consumers;
 mod coordinator;
-mod described;
 mod diagram;
-mod focus;
+pub mod focus;
 mod layout;
 mod observed;
 mod partitions;
 mod pen;
 mod requests;
-mod state;
+pub mod state;
 
 use std::sync::Arc;
 
@@ -20,7 +19,6 @@ use orrery_model::base::names::natural_key;
 use orrery_model::base::time::Millis;
 use orrery_scenario::walkthrough::Part;
 
-pub use self::described::draw_described;
 use self::layout::Layout;
 pub(crate) use self::pen::{Pen, around, whole};
 pub use self::state::GroupState;

@@ -23,38 +23,38 @@ use super::layout::{CONSUMER, Layout, PARTITION};
 use super::requests::TRAVEL_MS;
 
 /// More partitions or consumers collapse: those with a problem come first, and the rest is a count.
-pub(super) const PARTITION_ROWS_MAX: usize = 12;
-pub(super) const MEMBER_ROWS_MAX: usize = 8;
+pub const PARTITION_ROWS_MAX: usize = 12;
+pub const MEMBER_ROWS_MAX: usize = 8;
 /// How many of the latest requests are searched for those of the shown consumers.
 const REQUESTS_SEARCHED: usize = 5_000;
 
 /// One group at one time.
 #[derive(Clone, Debug)]
 pub struct GroupState {
-    pub(super) source: Source,
-    pub(super) members: Vec<Member>,
-    pub(super) partitions: Vec<PartitionState>,
+    pub source: Source,
+    pub members: Vec<Member>,
+    pub partitions: Vec<PartitionState>,
     /// How many are not shown, and how many of those have a problem.
-    pub(super) other_members: (usize, usize),
-    pub(super) other_partitions: (usize, usize),
+    pub other_members: (usize, usize),
+    pub other_partitions: (usize, usize),
     /// The coordinator, and whether it is running.
-    pub(super) coordinator: Option<(Arc<str>, bool)>,
-    pub(super) group_type: GroupType,
-    pub(super) generation: Option<i32>,
+    pub coordinator: Option<(Arc<str>, bool)>,
+    pub group_type: GroupType,
+    pub generation: Option<i32>,
     /// kaas: the higher generation that a former coordinator had in its memory.
-    pub(super) lost_generation: Option<i32>,
+    pub lost_generation: Option<i32>,
     /// The group's state before and after its last transition.
-    pub(super) states: [Option<protocol::GroupState>; 2],
+    pub states: [Option<protocol::GroupState>; 2],
     /// The cause of the last transition.
-    pub(super) trigger: Option<Trigger>,
+    pub trigger: Option<Trigger>,
     /// Whether a member id is shared or fenced.
-    pub(super) shows_member_ids: bool,
-    pub(super) focus: Focus,
+    pub shows_member_ids: bool,
+    pub focus: Focus,
 }
 
 /// Where a state comes from.
 #[derive(Clone, Debug)]
-pub(super) enum Source {
+pub enum Source {
     /// A group of a simulation.
     Simulated(Arc<Simulation>, Arc<str>),
     /// Admin tables. What they do not show is unknown, not absent.
@@ -72,30 +72,30 @@ impl Source {
 
 /// A simulated consumer, or a member of which only the coordinator's view is known.
 #[derive(Clone, Debug)]
-pub(super) struct Member {
-    pub(super) id: Arc<str>,
+pub struct Member {
+    pub id: Arc<str>,
     /// The member id, which is empty until the coordinator has issued one.
-    pub(super) member_id: Arc<str>,
-    pub(super) activity: Activity,
+    pub member_id: Arc<str>,
+    pub activity: Activity,
     /// What tables or a lab say in place of its activity.
-    pub(super) described: Option<Message>,
-    pub(super) is_simulated: bool,
-    pub(super) is_leader: bool,
-    pub(super) is_static: bool,
-    pub(super) is_cut_off: bool,
-    pub(super) has_crashed: bool,
-    pub(super) session: Option<Session>,
+    pub described: Option<Message>,
+    pub is_simulated: bool,
+    pub is_leader: bool,
+    pub is_static: bool,
+    pub is_cut_off: bool,
+    pub has_crashed: bool,
+    pub session: Option<Session>,
     /// When `max.poll.interval.ms` expires, and its value, if the consumer does not poll.
-    pub(super) poll_deadline: Option<(Millis, Millis)>,
+    pub poll_deadline: Option<(Millis, Millis)>,
     /// The request whose response the coordinator holds back.
-    pub(super) held: Option<ApiKey>,
-    pub(super) last_request: Option<Request>,
+    pub held: Option<ApiKey>,
+    pub last_request: Option<Request>,
     /// The running broker that has answered its last FindCoordinator, and when.
-    pub(super) last_lookup: Option<(Arc<str>, Millis)>,
+    pub last_lookup: Option<(Arc<str>, Millis)>,
 }
 
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Session {
+pub struct Session {
     pub(super) end: Millis,
     /// The session timeout, or `None` if only the coordinator knows it.
     pub(super) timeout: Option<Millis>,
@@ -105,23 +105,23 @@ pub(super) struct Session {
 
 /// A request to the coordinator, or a FindCoordinator that has failed.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Request {
+pub struct Request {
     pub(super) api: ApiKey,
     pub(super) arrives_at: Millis,
     pub(super) error: Option<&'static str>,
 }
 
 #[derive(Clone, Debug)]
-pub(super) struct PartitionState {
-    pub(super) partition: Partition,
-    pub(super) owners: Vec<Arc<str>>,
+pub struct PartitionState {
+    pub partition: Partition,
+    pub owners: Vec<Arc<str>>,
     /// The partition's owner according to the coordinator.
-    pub(super) assigned: Option<Arc<str>>,
+    pub assigned: Option<Arc<str>>,
     /// KIP-848: the partition's owner in the target assignment, if that is another member.
-    pub(super) target: Option<Arc<str>>,
-    pub(super) is_stalled: bool,
+    pub target: Option<Arc<str>>,
+    pub is_stalled: bool,
     /// The lag that a table or a lab gives.
-    pub(super) lag: Option<u64>,
+    pub lag: Option<u64>,
 }
 
 type Assignment = BTreeMap<Partition, Arc<str>>;

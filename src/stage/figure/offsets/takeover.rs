@@ -14,7 +14,7 @@ use crate::{Figure, Subject, keys};
 pub(super) const ROW_HEIGHT: i32 = 30;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Request {
+pub enum Request {
     Commit,
     /// A commit for which the broker first reads the file, as some proposed rules make it do.
     LoadingCommit,

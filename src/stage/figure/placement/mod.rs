@@ -20,7 +20,7 @@ use orrery_model::base::time::Millis;
 use orrery_session::{Placement, Session};
 
 use self::rows::Rows;
-pub(crate) use self::step_axis::STEP_AXIS_HEIGHT;
+pub use self::step_axis::STEP_AXIS_HEIGHT;
 use self::strokes::{Kind, Strokes};
 use self::track::Step;
 pub use self::track::Track;

@@ -143,7 +143,7 @@ impl Track {
     }
 
     /// The states of a plan.
-    pub(crate) fn of_steps(placement: Arc<Placement>, steps: &[PlanStep]) -> Self {
+    pub fn of_steps(placement: Arc<Placement>, steps: &[PlanStep]) -> Self {
         // Only the tables of Apache Kafka give bare node ids.
         let has_node_ids = placement.brokers.iter().all(|id| id.parse::<u32>().is_ok());
         let flavor = if has_node_ids { Flavor::Kafka } else { Flavor::Kaas };

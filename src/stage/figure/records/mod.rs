@@ -129,7 +129,7 @@ pub(crate) fn title(title: &str, frame: Frame) -> Shape {
 }
 
 /// The partition that the figure draws first.
-pub(crate) fn first_row(ownership: &Ownership, now: Millis) -> Option<PartitionRecords> {
+pub fn first_row(ownership: &Ownership, now: Millis) -> Option<PartitionRecords> {
     shown_rows(ownership, now).into_iter().next().map(|(_, records)| records)
 }
 

@@ -11,9 +11,9 @@ use crate::draw::{
 use crate::{Figure, Frame, Subject, keys};
 
 /// The height of the line that names the group.
-pub(crate) const HEADING_HEIGHT: i32 = 34;
+pub const HEADING_HEIGHT: i32 = 34;
 /// Below this width, the boxes are stacked vertically.
-pub(crate) const ROW_WIDTH_MIN: i32 = 700;
+pub const ROW_WIDTH_MIN: i32 = 700;
 const ARROW: i32 = 12;
 const INSET: i32 = 8;
 const NUMBER_WIDTH: i32 = 16;
@@ -29,7 +29,7 @@ const BOX_TITLE_Y: i32 = 13;
 const CHEVRON_INSET: i32 = 4;
 
 /// The height of the boxes. It does not depend on the group, so that pointing at groups moves nothing.
-pub(crate) const fn boxes_height(width: i32) -> i32 {
+pub const fn boxes_height(width: i32) -> i32 {
     let (two, three) = (2 * LINE_HEIGHT + INSET, 3 * LINE_HEIGHT + INSET);
     match width {
         THREE_LINE_ROW_WIDTH.. => three,
@@ -40,7 +40,7 @@ pub(crate) const fn boxes_height(width: i32) -> i32 {
 }
 
 /// The three boxes within an area.
-pub(crate) fn boxes(area: Area) -> [Area; 3] {
+pub fn boxes(area: Area) -> [Area; 3] {
     let third = |length: i32| (length - 2 * ARROW) / 3;
     let (width, height) = (third(area.width), third(area.height));
     [0, 1, 2].map(|n| {
@@ -54,7 +54,7 @@ pub(crate) fn boxes(area: Area) -> [Area; 3] {
 
 /// Labels a row with its number and its title, and with what it has decided for the route. Its arithmetic stands on the
 /// route's line. Returns the area of the title.
-pub(crate) fn draw_label(
+pub fn draw_label(
     frame: Frame,
     route: Option<&Route>,
     (index, title): (usize, Key),
@@ -78,7 +78,7 @@ pub(crate) fn draw_label(
 
 impl Route {
     /// An empty figure with the route's description.
-    pub(crate) fn figure(&self, frame: Frame, area: Area) -> Figure {
+    pub fn figure(&self, frame: Frame, area: Area) -> Figure {
         let start = Message::new(keys::FIGURE_ROUTE).with("group", shown(&self.group));
         let stages = self.stages.iter().map(|stage| {
             let arithmetic = stage.arithmetic.clone().map(|message| frame.say(message));
@@ -97,7 +97,7 @@ impl Route {
     }
 
     /// Names the group. The words before its name give way to a whole name, or if little would be left of it.
-    pub(crate) fn draw_heading(&self, frame: Frame, area: Area, size: i32, figure: &mut Figure) {
+    pub fn draw_heading(&self, frame: Frame, area: Area, size: i32, figure: &mut Figure) {
         let label = Text::new(frame.say(keys::FIGURE_ROUTE_OF)).size(size).dim();
         let name = Text::name(&self.group).size(size).bold().colour(Colour::ON_ACCENT);
         let (mut x, y) = (area.x, area.centre_y());
@@ -114,7 +114,7 @@ impl Route {
     }
 
     /// Draws the stages as [`boxes`] with arrows between them, and returns the areas of their titles.
-    pub(crate) fn draw_boxes(
+    pub fn draw_boxes(
         &self,
         frame: Frame,
         area: Area,

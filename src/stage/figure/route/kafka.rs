@@ -41,7 +41,7 @@ impl Route {
     }
 
     /// `words` say which broker leads the partition.
-    pub(crate) fn of_partition(
+    pub fn of_partition(
         group: &str,
         (partition, count): (u32, u32),
         leader: Option<&str>,

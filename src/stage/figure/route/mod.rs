@@ -10,13 +10,13 @@ use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::shown;
 use orrery_scenario::Flavor;
 
-pub(super) use self::draw::{HEADING_HEIGHT, ROW_WIDTH_MIN, boxes, boxes_height, draw_label};
+pub use self::draw::{HEADING_HEIGHT, ROW_WIDTH_MIN, boxes, boxes_height, draw_label};
 use crate::draw::Colour;
 use crate::keys;
 
 /// The stages of one group's lookup.
 #[derive(Clone, Debug)]
-pub(super) struct Route {
+pub struct Route {
     flavor: Flavor,
     pub(super) group: Arc<str>,
     stages: Vec<Stage>,

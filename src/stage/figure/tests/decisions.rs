@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use orrery_figure::{Frame, placement};
 use orrery_model::base::messages::Locale;
 
-use crate::drawing::Drawing;
-use crate::figures::{assert_says, draw};
+use crate::drawing::{Drawing, assert_says};
+use crate::figures::draw;
 use crate::support::*;
 
 const FRAME: Frame = Frame { width: 1024, height: 400, locale: Locale::English };

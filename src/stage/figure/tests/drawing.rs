@@ -1,8 +1,7 @@
 //! The elements and the texts of a figure, rendered once for any number of checks.
 
-use orrery_figure::{Area, Element, Figure};
+use orrery_figure::{Area, Element, Figure, Palette};
 
-use crate::figures::elements;
 use crate::phrases::number;
 
 pub struct Drawing {
@@ -45,4 +44,24 @@ impl Drawing {
 pub fn text(element: &Element) -> String {
     let lines = element.children.iter();
     lines.fold(element.text.clone(), |text, line| text + &line.text)
+}
+
+pub fn elements(figure: &Figure) -> Vec<Element> {
+    figure.all_shapes().iter().map(|shape| shape.element(Palette::Light)).collect()
+}
+
+pub fn count(figure: &Figure, class: &str) -> usize {
+    Drawing::of(figure).count(class)
+}
+
+pub fn texts(figure: &Figure) -> Vec<String> {
+    elements(figure).iter().map(text).collect()
+}
+
+#[track_caller]
+pub fn assert_says(figure: &Figure, expected: &[&str]) {
+    let texts = texts(figure);
+    for text in expected {
+        assert!(texts.iter().any(|drawn| drawn == text), "{text} is not in {texts:?}");
+    }
 }

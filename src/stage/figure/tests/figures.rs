@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use orrery_figure::cluster::{self, ClusterOptions, ClusterState, needless_moves};
-use orrery_figure::{self as figure, Element, Figure, Frame, Options, Palette};
+use orrery_figure::{self as figure, Figure, Frame, Options};
 use orrery_measure::deployment::{compare, parse_deployment};
 use orrery_model::base::messages::Locale;
 use orrery_model::client::Command;
@@ -13,7 +13,7 @@ use orrery_testing::{files, parse};
 use serde_json::json;
 
 use crate::charts::attribute;
-use crate::drawing::{Drawing, text};
+use crate::drawing::{Drawing, assert_says, count, elements, texts};
 
 const FRAME: Frame = Frame { width: 1240, height: 500, locale: Locale::English };
 
@@ -45,26 +45,6 @@ pub fn draw(session: &Session, group: &str) -> Figure {
             ..ClusterOptions::new(Frame { height: 0, ..FRAME }, run.scene())
         },
     )
-}
-
-pub fn elements(figure: &Figure) -> Vec<Element> {
-    figure.all_shapes().iter().map(|shape| shape.element(Palette::Light)).collect()
-}
-
-pub fn count(figure: &Figure, class: &str) -> usize {
-    Drawing::of(figure).count(class)
-}
-
-pub fn texts(figure: &Figure) -> Vec<String> {
-    elements(figure).iter().map(text).collect()
-}
-
-#[track_caller]
-pub fn assert_says(figure: &Figure, expected: &[&str]) {
-    let texts = texts(figure);
-    for text in expected {
-        assert!(texts.iter().any(|drawn| drawn == text), "{text} is not in {texts:?}");
-    }
 }
 
 #[test]
@@ -375,36 +355,6 @@ fn a_deployment_draws_the_run_that_it_reports() {
         let at_edge = bars.map(right).filter(|[x, width]| x + width == plot.area.right());
         assert!(at_edge.count() >= 8, "{}", plot.description);
     }
-}
-
-fn incident(files: &[(&str, &str)]) -> Figure {
-    let mut inputs = orrery_diagnose::Inputs::default();
-    files.iter().for_each(|(name, text)| inputs.add(name, text.as_bytes()));
-    let report = inputs.report(orrery_diagnose::Options::default());
-    figure::incident::draw(FRAME, &report, &report.diagnoses[0]).unwrap()
-}
-
-#[test]
-fn pods_with_one_client_id_have_a_lane_each() {
-    let joined = "09:00:00 INFO [Consumer clientId=c, groupId=g] Successfully joined group with generation 7\n";
-    let failed = format!(
-        "{joined}09:06:00 WARN [Consumer clientId=c, groupId=g] consumer poll timeout has expired.\n"
-    );
-    let figure = incident(&[("logs/pod-a.log", joined), ("logs/pod-b.log", &failed)]);
-    assert_eq!((count(&figure, "member"), count(&figure, "evidence")), (2, 1));
-    for label in ["c · pod-a.log", "c · pod-b.log"] {
-        assert!(texts(&figure).contains(&label.to_owned()), "{:?}", texts(&figure));
-    }
-}
-
-#[test]
-fn evidence_that_the_timeline_folds_is_drawn() {
-    let line = |second| {
-        format!(
-            "09:00:0{second} WARN [Consumer clientId=c, groupId=g] consumer poll timeout has expired.\n"
-        )
-    };
-    assert_eq!(count(&incident(&[("app.log", &[1, 2, 3].map(line).concat())]), "evidence"), 3);
 }
 
 #[test]

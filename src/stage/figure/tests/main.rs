@@ -14,35 +14,25 @@
 
 #[path = "../../session/tests/actions.rs"]
 mod actions;
-#[path = "../../../tools/analysis/tests/samples.rs"]
-mod samples;
 #[allow(dead_code, reason = "the tests of the session use the rest")]
 #[path = "../../session/tests/support.rs"]
 mod support;
 
 mod chart_gaps;
 mod charts;
-mod copies;
 mod decisions;
 mod drawing;
-mod event_orders;
 mod figures;
 mod frames;
-mod group;
-mod incident;
 mod judge;
 mod lettering;
 mod marks;
 mod over_time;
-mod overview;
 mod phase_names;
 mod phases;
 mod phrases;
 mod placement;
-mod proportions;
-mod review;
 mod sequences;
-mod slides;
 mod subject;
 mod sweep;
 mod totals;

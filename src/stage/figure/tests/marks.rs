@@ -1,16 +1,14 @@
 //! A group has one mark at a time, on the card that the mark is about.
 
-use orrery_analysis::overview::Diagnosed;
 use orrery_figure::cluster::{self, ClusterOptions, ClusterState, Density};
 use orrery_figure::{Figure, Frame, Subject};
-use orrery_measure::answer::Tone;
+use orrery_measure::answer::{Diagnosed, Tone, value};
 use orrery_model::base::messages::Locale;
 use orrery_session::PhaseKind;
 use orrery_testing::Tally;
 
 use crate::actions::each_case;
-use crate::drawing::Drawing;
-use crate::figures::{assert_says, count};
+use crate::drawing::{Drawing, assert_says, count};
 use crate::support::*;
 
 const FRAME: Frame = Frame { width: 1024, height: 700, locale: Locale::English };
@@ -97,7 +95,7 @@ fn a_group_that_has_lost_offsets_stays_harmed() {
 
 #[test]
 fn every_group_and_broker_that_a_diagnosis_finds_is_marked() {
-    let found = |id: &str, tone| (id.to_owned(), (tone, orrery_analysis::registry::LAG.label()));
+    let found = |id: &str, tone| (id.to_owned(), (tone, value::name("Lag")));
     let diagnosed = Diagnosed {
         named: None,
         groups: [
@@ -109,7 +107,7 @@ fn every_group_and_broker_that_a_diagnosis_finds_is_marked() {
         brokers: [found("kaas-0", Tone::Error)].into(),
     };
     let figure = draw(&example(), Some(&diagnosed), Density::Chips);
-    let label = orrery_analysis::registry::LAG.label().text();
+    let label = value::name("Lag").text();
     let labels = Drawing::of(&figure).texts.into_iter().filter(|text| *text == label);
     assert_eq!((count(&figure, "harmed"), labels.count()), (3, 4));
     assert_says(&draw(&example(), Some(&diagnosed), Density::Dots), &["harmed", "needs a check"]);

@@ -7,8 +7,8 @@ use orrery_testing::Tally;
 use strum::VariantArray;
 
 use crate::actions::{each_case, kinds};
-use crate::drawing::Drawing;
-use crate::figures::{assert_says, count, draw};
+use crate::drawing::{Drawing, assert_says, count};
+use crate::figures::draw;
 use crate::frames::route::broker_at;
 use crate::phrases::{Phrase, Reader, number};
 use crate::support::*;

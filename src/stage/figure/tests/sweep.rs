@@ -3,8 +3,8 @@
 use orrery_figure::{Figure, Subject};
 use orrery_session::PhaseKind;
 
-use crate::drawing::Drawing;
-use crate::figures::{assert_says, count, draw};
+use crate::drawing::{Drawing, assert_says, count};
+use crate::figures::draw;
 use crate::support::*;
 
 fn at_sweep(session: &Session) -> Session {

@@ -10,7 +10,7 @@ const BOTTOM_MARGIN: i32 = 6;
 const ENTRY_LINES_MAX: usize = 5;
 
 /// A symbol and its meaning, or a note.
-pub(crate) struct Entry {
+pub struct Entry {
     symbol: Option<Box<dyn Fn(Point) -> Shape>>,
     text: Text,
 }
@@ -34,7 +34,7 @@ impl Entry {
 }
 
 /// Fills lines with the entries, and ends before the first that does not fit. The area is what they use.
-pub(crate) fn draw<'e>(entries: impl IntoIterator<Item = &'e Entry>, room: Area) -> Figure {
+pub fn draw<'e>(entries: impl IntoIterator<Item = &'e Entry>, room: Area) -> Figure {
     let mut key = Figure::new(Subject::Legend, Area::new(room.x, room.y, 0, 0));
     let (mut x, mut y) = (room.x, room.y);
     for entry in entries {

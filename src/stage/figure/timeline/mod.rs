@@ -1,6 +1,6 @@
 //! The time axis of all charts. It is linear, except for marked breaks in which nothing happens and nothing is harmed.
 
-pub(crate) mod key;
+pub mod key;
 
 use std::cmp::Reverse;
 use std::fmt::Write as _;
@@ -15,7 +15,7 @@ use crate::draw::{Area, Colour, LABEL_GAP, Line, Shape, Text, px, scaled, slots}
 use crate::{Figure, Frame, keys};
 
 /// The room for the labels of the ticks.
-pub(crate) const AXIS_HEIGHT: i32 = 22;
+pub const AXIS_HEIGHT: i32 = 22;
 pub(crate) const MARK_RADIUS: i32 = 7;
 const BREAK_WIDTH: i32 = 12;
 /// An idle period that is shorter than this never becomes a break.
@@ -41,9 +41,9 @@ const FADE_OPACITY: u8 = 55;
 /// Maps virtual time to x positions.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TimeScale {
-    pub(crate) time: Range<Millis>,
-    pub(crate) left: i32,
-    pub(crate) right: i32,
+    pub time: Range<Millis>,
+    pub left: i32,
+    pub right: i32,
     /// The times that are left out, in order.
     breaks: Vec<Range<Millis>>,
     /// Whether those times are drawn after all, at a smaller scale, in half of the width.
@@ -54,7 +54,7 @@ pub struct TimeScale {
 
 impl TimeScale {
     /// Leaves out the longest stretches between the `busy` ones, if they would crowd those out.
-    pub(crate) fn new(
+    pub fn new(
         time: Range<Millis>,
         (left, right): (i32, i32),
         mut busy: Vec<Range<Millis>>,
@@ -254,7 +254,7 @@ impl TimeScale {
     }
 
     /// Draws the ticks outside `taken`, and returns their number. `label` gets a tick's time and the time between two.
-    pub(crate) fn draw_ticks(
+    pub fn draw_ticks(
         &self,
         frame: Frame,
         top: i32,

@@ -86,7 +86,7 @@ impl Limit {
             Self::Unapplied(flavor, actions) => {
                 count(keys::OUTCOME_UNAPPLIED, actions).with("system", flavor.name())
             }
-            Self::OnlyEarlyCommit => orrery_analysis::keys::ONLY_EARLY_COMMIT_TRIED.into(),
+            Self::OnlyEarlyCommit => orrery_measure::keys::ONLY_EARLY_COMMIT_TRIED.into(),
             Self::Truncated => keys::OUTCOME_TRUNCATED.into(),
             Self::RecordsAtRisk(count, system) => Message::new(keys::OUTCOME_AT_RISK)
                 .with("count", count)

@@ -24,7 +24,7 @@ pub(super) fn busiest(run: &Run, actions: Range<usize>) -> Option<(Arc<str>, usi
 
 impl Session {
     /// The trace of the last action or rolling restart, with the parts that these metrics need.
-    pub(crate) fn trace(&self, metrics: &[Metric]) -> Option<Trace> {
+    pub fn trace(&self, metrics: &[Metric]) -> Option<Trace> {
         let scope = self.scope()?;
         Some(self.trace_of(&RunSummary::new(self, self.primary(), &scope), scope.first, metrics))
     }

@@ -60,7 +60,7 @@ pub struct Headline {
     /// The outcome of the last action in the first system.
     pub outcome: Option<Outcome>,
     /// How each of the groups at risk can lose an offset.
-    pub(crate) losses: BTreeMap<Arc<str>, Loss>,
+    pub losses: BTreeMap<Arc<str>, Loss>,
     design: Rules,
 }
 

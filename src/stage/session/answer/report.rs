@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use orrery_input::volume::Gap;
 use orrery_measure::answer::{Answer, GateStatus, Tone, Worse, counted};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Key, Message};
@@ -84,15 +83,8 @@ impl ScenarioAnswer {
     }
 
     /// The answer for the steps that an interpreter has applied, counted until its present time.
-    /// `gaps` are those of the volume that it started on.
     #[must_use]
-    pub fn of_steps(interpreter: &Interpreter, gaps: &[Gap]) -> Answer {
-        let mut answer = Self::of_journal(interpreter);
-        answer.limits.extend(gaps.iter().map(Gap::message));
-        answer
-    }
-
-    fn of_journal(interpreter: &Interpreter) -> Answer {
+    pub fn of_steps(interpreter: &Interpreter) -> Answer {
         let (journal, last) = (interpreter.journal(), interpreter.simulation());
         if let Some(scenario) = journal.scenario()
             && let Some(session) = replay(&scenario, Some(last.now()), None)

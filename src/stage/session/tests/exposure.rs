@@ -1,41 +1,16 @@
 //! The simulator names every group that can lose offsets on real kaas.
 
-use std::collections::{BTreeMap, BTreeSet};
-use std::fs::File;
-use std::io::{Read, read_to_string};
+use std::collections::BTreeSet;
 
-use flate2::read::GzDecoder;
 use orrery_measure::answer::Metric;
 use orrery_testing::{read, tests};
 use serde_json::{Value, json};
 
+use crate::recorded::before;
 use crate::support::*;
 
 fn exposed(session: &Session) -> Vec<Arc<str>> {
     Vec::from_iter(session.headline(None).unwrap().exposed.iter().cloned())
-}
-
-/// A simulation of the first copy of a recorded run of `guard`.
-pub fn before(archive: &str) -> Session {
-    let file = File::open(tests().join("cases/guard").join(archive)).unwrap();
-    let mut copies = tar::Archive::new(GzDecoder::new(file));
-    let mut entries = copies.entries().unwrap().map(Result::unwrap);
-    let first = entries.find(|entry| entry.path().unwrap().ends_with("0001-before.tar"));
-    Session::of_volume(files(first.unwrap()), Default::default()).unwrap().finish().unwrap()
-}
-
-fn files(copy: impl Read) -> BTreeMap<String, String> {
-    let mut archive = tar::Archive::new(copy);
-    let files = archive.entries().unwrap().map(Result::unwrap).filter_map(|entry| {
-        let path = entry.path().unwrap().to_str().unwrap().to_owned();
-        let start = path.find("assignment.json").or(path.find("__consumer_offsets/"))?;
-        entry
-            .header()
-            .entry_type()
-            .is_file()
-            .then(|| (path[start..].to_owned(), read_to_string(entry).unwrap()))
-    });
-    files.collect()
 }
 
 #[test]

@@ -23,7 +23,6 @@ mod truth;
 
 mod actions;
 mod activity;
-mod admin_tables;
 mod answer_judge;
 mod answers;
 mod causes;
@@ -44,7 +43,7 @@ mod playing;
 mod ranking;
 mod reason_judge;
 mod reasons;
-mod review;
+mod recorded;
 mod saving;
 mod story;
 mod support;

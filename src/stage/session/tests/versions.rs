@@ -1,6 +1,5 @@
 //! A document has a release of kaas, and its risks and comparisons are those of that release.
 
-use orrery_session::review::Review;
 use orrery_session::view::inspect;
 
 use crate::support::*;
@@ -69,20 +68,6 @@ fn the_inspector_has_the_cache_of_a_former_coordinator() {
     let [warning] = &detail.warnings[..] else { panic!("{:?}", detail.warnings) };
     assert!(warning.text().starts_with("kaas-2 still has"));
     assert!(warning.text().ends_with("rewinds the other partitions."));
-}
-
-#[test]
-fn the_review_of_0_3_63_says_what_it_repaired_what_is_left_and_what_prevents_that() {
-    let mut review = Review::new(&example());
-    while review.advance().unwrap() {}
-    let comparison = review.comparison();
-    assert_eq!(
-        comparison.conclusion.as_ref().unwrap().text(),
-        "Unlike 0.3.7, kaas 0.3.63 keeps the offsets if a commit precedes the join at a new broker, \
-         but they can still be rewound if the group returns to an earlier broker"
-    );
-    assert!(comparison.lead()[0].text().starts_with("“Read at every request” would keep"));
-    assert!(!comparison.table.has_real_runs());
 }
 
 #[test]

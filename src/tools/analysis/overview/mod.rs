@@ -5,7 +5,7 @@ mod blockage;
 use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_input::volume::Volume;
-use orrery_measure::answer::{Tone, Urgency, counted};
+use orrery_measure::answer::{Diagnosed, Tone, Urgency, counted};
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::{first_few, natural_key, shown};
 use orrery_model::kaas::assignment::Health;
@@ -34,17 +34,6 @@ pub struct Overview {
     pub time: Option<String>,
     /// The index and the id of the group that the headline or the worst finding names.
     named: Option<(usize, String)>,
-}
-
-/// What the answer for a real cluster finds, for a figure of its simulation.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Diagnosed {
-    /// The group that the answer is about.
-    pub named: Option<String>,
-    /// What is wrong with each affected group, in a few words.
-    pub groups: BTreeMap<String, (Tone, Message)>,
-    /// The same for brokers.
-    pub brokers: BTreeMap<String, (Tone, Message)>,
 }
 
 /// A broker, or the groups that have none.

@@ -14,7 +14,7 @@ use orrery_model::base::messages::Message;
 use crate::keys;
 
 pub use orrery_input::Repair;
-pub use orrery_input::policy::{LAYOUT, Layout, is_at_top, is_secret, may_open};
+pub use orrery_input::policy::{LAYOUT, Layout, is_at_top, may_open};
 pub use orrery_input::volume::{
     AssignmentFile, BrokerFile, Content, File, FileKind, FileView, Gap, GroupFile, NOT_UTF8,
     Reader, RunningVersion, SlotFile, Stray, StrayKind, Volume,

@@ -2,10 +2,12 @@
 
 use std::collections::BTreeMap;
 
+use orrery_model::kaas::file_names::is_secret;
+
 use super::is_manifest;
 use crate::archive::{Entry, Problem};
 use crate::detect::is_archive_name;
-use crate::policy::{ROOT_DIR, is_partition_file, is_secret};
+use crate::policy::{ROOT_DIR, is_partition_file};
 use crate::tables::{belongs_to_tables, is_one_set, is_table_name, may_hold_tables};
 use crate::volume::FileKind;
 use crate::{InputError, Opened};

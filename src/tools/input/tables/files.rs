@@ -3,12 +3,12 @@
 use std::collections::BTreeSet;
 
 use orrery_measure::answer::Source;
+use orrery_model::kaas::file_names::is_secret;
 
 use super::QuorumFailure;
 use super::interruption::is_only_interruption;
 use super::lines::{is_group_list, is_table, time};
 use crate::copy::{Manifest, is_manifest, plain_name};
-use crate::policy::is_secret;
 use crate::text::is_notice;
 
 /// The part of a copy that lists all consumer groups.

@@ -114,7 +114,7 @@ impl State {
             }
             DocumentAction::DropLaterActions => return session.without_later_actions().map(Some),
             DocumentAction::Redesign(design) => return session.redesign(design).map(Some),
-            DocumentAction::Watch(script) => return session.watch(&script).map(Some),
+            DocumentAction::Watch(script) => return script.play_in(session).map(Some),
             DocumentAction::SetTakeover(group, ms) => {
                 return session.with_takeover(&group, ms).map(Some);
             }

@@ -11,11 +11,12 @@ use std::ops::Deref;
 use std::rc::Rc;
 use std::sync::atomic::{AtomicU32, Ordering};
 
-use orrery_analysis::volume::{File, is_secret};
+use orrery_analysis::volume::File;
 use orrery_model::base::time::Millis;
+use orrery_model::kaas::file_names::is_secret;
+use orrery_review::Script;
 use orrery_scenario as scenario;
 use orrery_scenario::{Flavor, Scenario, ScenarioError, Stride, walkthrough};
-use orrery_session::review::Script;
 use orrery_session::{
     Edit, Files, Job, Position, Record, Session, SessionError, Systems, TimedDesign,
 };

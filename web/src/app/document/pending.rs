@@ -6,6 +6,7 @@ use std::rc::Rc;
 use orrery_model::base::time::Millis;
 use orrery_model::protocol::version::Version;
 use orrery_session::{Files, Job, Progress, Record, Session, SessionError};
+use orrery_snapshot::session_of_tables;
 
 use crate::app::tables::OpenedTables;
 use crate::app::volume::OpenedVolume;
@@ -88,7 +89,7 @@ impl Pending {
                 Stage::Files(volume.texts(), volume.volume.version.simulated())
             }
             Stage::Tables(opened) => {
-                Stage::Running(Session::of_copied_tables(&opened.tables, &opened.extras)?)
+                Stage::Running(session_of_tables(&opened.tables, &opened.extras)?)
             }
             Stage::Files(files, version) => {
                 Stage::Running(start(files, version, self.opened_record().cloned())?)

@@ -5,8 +5,9 @@ use std::collections::BTreeMap;
 use orrery_analysis::volume::report::Options;
 use orrery_analysis::volume::{File, FileKind, Severity};
 use orrery_input::copy::Search;
-use orrery_input::policy::{Budget, Limits, Problem, is_secret, may_open};
+use orrery_input::policy::{Budget, Limits, Problem, may_open};
 use orrery_input::{InputError, Opened, open_in_steps};
+use orrery_model::kaas::file_names::is_secret;
 use wasm_bindgen::JsValue;
 
 use crate::app::messages::{keys, locale, say, tell};

@@ -5,8 +5,8 @@ use orrery_analysis::volume::File;
 use orrery_input as input;
 use orrery_input::copy::is_manifest;
 use orrery_input::detect::{self, Format};
-use orrery_input::policy::is_secret;
 use orrery_input::{InputError, Opened};
+use orrery_model::kaas::file_names::is_secret;
 use wasm_bindgen_futures::JsFuture;
 
 use super::folder::{self, Folder};

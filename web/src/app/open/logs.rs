@@ -4,9 +4,8 @@ use orrery_diagnose::Inputs;
 use orrery_input::copy::is_manifest;
 use orrery_input::detect::Format;
 use orrery_input::log::is_diagnosable;
-use orrery_input::policy::{
-    DIAGNOSED_FILES_MAX, ROOT_DIR, is_at_top, is_partition_file, is_secret,
-};
+use orrery_input::policy::{DIAGNOSED_FILES_MAX, ROOT_DIR, is_at_top, is_partition_file};
+use orrery_model::kaas::file_names::is_secret;
 use wasm_bindgen::JsCast;
 use web_sys::File;
 

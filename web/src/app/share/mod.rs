@@ -8,8 +8,8 @@ pub mod screen;
 mod svg;
 mod tables;
 
-use orrery_figure::walkthrough;
 use orrery_model::kaas::cluster::ASSIGNMENT;
+use orrery_pictures::walkthrough;
 use orrery_scenario::Flavor;
 use orrery_session::Systems;
 

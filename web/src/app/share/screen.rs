@@ -4,9 +4,9 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use orrery_figure::Palette;
-use orrery_figure::walkthrough::ShownStep;
+use orrery_pictures::walkthrough::ShownStep;
+use orrery_review::Entry;
 use orrery_session::Session;
-use orrery_session::review::Entry;
 use yew::prelude::*;
 
 use crate::app::progress::{Task, TaskResult};

@@ -1,6 +1,6 @@
 //! Moves and tables as CSV. Column names are the same in every language.
 
-use orrery_session::review::Entry;
+use orrery_review::Entry;
 
 use super::csv::Table;
 use super::journal::Journal;

@@ -2,7 +2,6 @@
 
 use std::cell::Cell;
 
-use orrery_figure as figure;
 use orrery_figure::Subject;
 use orrery_measure::answer::{Command, Urgency};
 use yew::prelude::*;
@@ -120,7 +119,7 @@ struct BrokersProps {
 fn Brokers(props: &BrokersProps) -> Html {
     use_drawing(
         props.examined.overview.clone(),
-        |frame, overview| figure::overview::draw(frame, overview),
+        |frame, overview| orrery_pictures::overview::draw(frame, overview),
         &|part, area| {
             let Subject::Group(index) = part.subject else {
                 return None;

@@ -1,7 +1,7 @@
 //! The figure of what waits for a broker, for one copy and for two.
 
 use orrery_analysis::overview::Blockage;
-use orrery_figure::blockage;
+use orrery_pictures::blockage;
 use yew::prelude::*;
 
 use crate::widgets::figure::use_drawing;

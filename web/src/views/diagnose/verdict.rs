@@ -1,7 +1,6 @@
 //! The answer of the Diagnose view without its remedy, for the other views.
 
-use orrery_analysis::overview::Diagnosed;
-use orrery_measure::answer::Answer;
+use orrery_measure::answer::{Answer, Diagnosed};
 use yew::prelude::*;
 
 use super::examined::use_examined;

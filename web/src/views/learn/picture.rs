@@ -2,7 +2,7 @@
 
 use orrery_content::BuiltIn;
 use orrery_figure::Frame;
-use orrery_figure::walkthrough::{ShownStep, show_all};
+use orrery_pictures::walkthrough::{ShownStep, show_all};
 use orrery_scenario::walkthrough::FigureKind;
 use yew::prelude::*;
 

@@ -1,6 +1,8 @@
 //! Edits the presented step, below the overview of all.
 
-use orrery_figure::walkthrough::{ShownStep, confirm_caption, figure_of, set_figure, split_costs};
+use orrery_pictures::walkthrough::{
+    ShownStep, confirm_caption, figure_of, set_figure, split_costs,
+};
 use orrery_scenario::walkthrough::{Comparison, FigureKind, Step, TEXT_MAX, Text};
 use yew::prelude::*;
 

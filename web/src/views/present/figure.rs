@@ -1,8 +1,8 @@
 //! A step's figures, as large as the window allows, or what takes their place.
 
-use orrery_figure::walkthrough::{CodeKind, Drawn, ShownStep, code_blocks, marked_parts};
 use orrery_figure::{Area, Frame};
 use orrery_model::base::names::visible;
+use orrery_pictures::walkthrough::{CodeKind, Drawn, ShownStep, code_blocks, marked_parts};
 use orrery_scenario::walkthrough::Step;
 use web_sys::HtmlElement;
 use yew::prelude::*;

@@ -1,7 +1,7 @@
 //! What surrounds a step: the bar above it, and the link to the runbook.
 
 use orrery_content::BuiltIn;
-use orrery_figure::walkthrough::ShownStep;
+use orrery_pictures::walkthrough::ShownStep;
 use orrery_scenario::walkthrough::FigureKind;
 use yew::prelude::*;
 

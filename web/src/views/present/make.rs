@@ -3,7 +3,7 @@
 use std::cell::Cell;
 use std::sync::Arc;
 
-use orrery_figure::walkthrough::{ShownStep, is_edited, made_view, plain, take_dropped};
+use orrery_pictures::walkthrough::{ShownStep, is_edited, made_view, plain, take_dropped};
 use orrery_scenario::walkthrough::{COMPARED_MAX, Comparison, FigureKind, Step, Text};
 use orrery_session::Variation;
 use yew::Callback;

@@ -13,9 +13,9 @@ mod runs;
 use std::rc::Rc;
 
 use orrery_content::BuiltIn;
-use orrery_figure::walkthrough::ShownStep;
-pub use orrery_figure::walkthrough::plain;
-use orrery_session::review::Picture;
+use orrery_pictures::walkthrough::ShownStep;
+pub use orrery_pictures::walkthrough::plain;
+use orrery_review::Picture;
 use yew::prelude::*;
 
 pub use self::built_in::{PresentBuiltIn, opened};

@@ -1,7 +1,7 @@
 //! All slides at once, to drop or reorder them and to open an action into its phases.
 
-use orrery_figure::walkthrough::{drop_slide, open_slide};
 use orrery_model::base::names::visible;
+use orrery_pictures::walkthrough::{drop_slide, open_slide};
 use orrery_scenario::walkthrough::{STEPS_MAX, Step};
 use yew::prelude::*;
 

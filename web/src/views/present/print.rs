@@ -3,7 +3,7 @@
 use gloo::events::EventListener;
 use gloo::utils::window;
 use orrery_figure::Frame;
-use orrery_figure::walkthrough::export::SIZE;
+use orrery_pictures::walkthrough::export::SIZE;
 use yew::prelude::*;
 
 use super::caption;

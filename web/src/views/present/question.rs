@@ -1,7 +1,7 @@
 //! The answers of a step that asks for a prediction. A lesson keeps the given one in the browser.
 
 use orrery_content::BuiltIn;
-use orrery_figure::walkthrough::ShownStep;
+use orrery_pictures::walkthrough::ShownStep;
 use yew::prelude::*;
 
 use crate::app::document::Document;

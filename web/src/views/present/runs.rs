@@ -1,10 +1,10 @@
 //! The runs that a walkthrough's steps compare. They are simulated once, when it opens.
 
-use orrery_figure::walkthrough::ShownStep;
 use orrery_model::base::messages::Message;
+use orrery_pictures::walkthrough::ShownStep;
+use orrery_review::Picture;
 use orrery_scenario::walkthrough::Comparison;
 use orrery_session::Session;
-use orrery_session::review::Picture;
 use yew::prelude::*;
 
 use crate::app::document::Document;

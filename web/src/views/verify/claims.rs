@@ -10,7 +10,7 @@ use orrery_content::{
 use orrery_figure::Palette;
 use orrery_model::base::doc::Block;
 use orrery_model::base::markdown;
-use orrery_session::review::Entry;
+use orrery_review::Entry;
 use orrery_verify::invariant::INVARIANTS;
 use yew::prelude::*;
 

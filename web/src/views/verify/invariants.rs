@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use orrery_session::review::Picture;
+use orrery_review::Picture;
 use orrery_verify::explore::Bounds;
 use orrery_verify::matrix::{self, Cell, Matrix};
 use orrery_verify::offsets::situation::Outcome;

@@ -1,11 +1,11 @@
 //! The exports of the tables of guarantees.
 
 use orrery_figure::Palette;
-use orrery_figure::review::Image;
 use orrery_measure::answer::{Layout, value};
 use orrery_model::base::doc::Block;
 use orrery_model::base::markdown;
-use orrery_session::review::{Entry, Picture};
+use orrery_pictures::review::Image;
+use orrery_review::{Entry, Picture};
 use orrery_verify::matrix::{Matrix, conclusion};
 
 use crate::app::messages::{keys, locale, t, tell};

@@ -1,6 +1,6 @@
 //! Presents the tables of guarantees. The slides leave the document's own as they are.
 
-use orrery_figure::walkthrough::guarantee_slides;
+use orrery_pictures::walkthrough::guarantee_slides;
 use orrery_verify::offsets::situation::Table;
 use yew::prelude::*;
 

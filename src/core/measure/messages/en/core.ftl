@@ -305,3 +305,5 @@ answer-other-repairs = The steps for the other problems
 show-more = … and { $count } more (--all shows them)
 show-shortened = { $name }… ({ $count } characters)
 summary-urgent = { $urgency }. { $conclusion }
+# shared
+only-early-commit-tried = For lost offsets, only a commit before the first join was tried here. Verify and the command explore try the other orders of events.

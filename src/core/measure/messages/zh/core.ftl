@@ -234,3 +234,4 @@ answer-other-repairs = 其他问题的处理步骤
 show-more = … 另有 { $count } 项（用 --all 显示）
 show-shortened = { $name }…（{ $count } 个字符）
 summary-urgent = { $urgency }。{ $conclusion }
+only-early-commit-tried = 对于 Offset 丢失，这里只尝试了先于第一次加入的提交。“验证”和 explore 命令会尝试其他事件顺序。

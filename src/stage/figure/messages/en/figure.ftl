@@ -19,31 +19,6 @@ figure-mark-revoked = revoked
 figure-mark-unprocessed = lag not yet processed
 figure-mark-committed = assumed commit
 
-## Two snapshots
-
-figure-copies = Before and after
-figure-copies-before = Before: { $name }
-figure-copies-after = After: { $name }
-figure-copies-offsets = Committed offsets of { $name }
-figure-copies-lag = Lag of { $name }, in records
-figure-copies-lags = Lag of each group, in records
-figure-copies-ends = Log end offsets of { $name }
-figure-copies-brokers = Brokers, and the groups that they coordinate
-figure-copies-more = { $count } more, of which { $affected } affected
-figure-copies-omitted = Further problems, listed below: { $count }
-figure-copies-rewound = { $value } (may have skipped). Restore it to { $former }
-figure-copies-state = { $state ->
-    [lost] Lost, and cannot be restored
-    [restorable] Lost. Restore it to { $former }
-    [alive] alive
-    [draining] draining
-    [dead] listed as dead
-    [frozen] may be frozen
-    [insync] in sync
-    [outofsync] not fully in sync
-   *[unknown] not in this snapshot
-}
-
 ## Route
 
 figure-route = Route of { $group }.
@@ -104,12 +79,13 @@ figure-partition-title = Offsets partition
 figure-partition-selected = Its hash selects partition { $partition }
 figure-leader-title = Leader of partition { $partition }
 figure-leaders-title = Leaders
+# shared
 figure-leader = { $broker } leads it
 figure-leader-preferred = { $broker }, its preferred leader, leads it again
 figure-leader-replaces = { $broker } leads it in place of { $other }
 figure-leader-down = { $broker } is dead, and no new leader is elected yet
+# shared
 figure-no-leader = It has no leader
-figure-leader-unknown = Unknown without the topic description
 
 ## The inputs of a route
 
@@ -129,6 +105,7 @@ figure-slot = slot { $number }
 figure-slot-named = slot { $number }: { $broker }
 figure-no-slot = no slot
 figure-not-alive = not alive
+# shared
 figure-unlisted = not listed
 figure-broker = { $broker }
 figure-partition = partition { $partition }
@@ -141,25 +118,24 @@ figure-led-partitions-short = no. { $partition }{ $count ->
     [0] {""}
    *[other] {" "}etc.
 }
-figure-partition-count = { $count ->
-    [one] { $count } partition
-   *[other] { $count } partitions
-}
 
 ## Brokers and their groups
 
 figure-cluster = Groups per broker: { $shares }. Moved: { $moved }.
+# shared
 figure-health = { $health }
 figure-running = running
 figure-listed = listed as { $health }
 figure-listed-short = file: { $health }
 figure-isolated = isolated
+# shared
 figure-controller = controller
 figure-new = new
 figure-removed = removed
 figure-coordinators = Coordinators
 figure-no-coordinator = No coordinator
 figure-cannot-commit = cannot commit
+# shared
 figure-no-broker = No broker
 figure-sorted-slot = slot { $slot } (ids are sorted as text)
 figure-loaded = loaded assignment v{ $version }
@@ -169,54 +145,19 @@ figure-stale-caches = still caches offsets of { $count ->
    *[other] { $count } former groups
 }
 figure-placements = { $count } pinned, { $hashed } by hash, { $resident } in memory
+# shared
 figure-group-count = { $count ->
     [one] { $count } group
    *[other] { $count } groups
 }
 figure-more = + { $count } more
 figure-filtered-out = { $count } hidden by the filter
+# shared
 figure-more-brokers = Brokers without room here: { $count }
-overview-title = { $count ->
-    [0] Brokers unknown
-    [one] 1 broker
-   *[other] { $count } brokers
-}{ $unlisted ->
-    [0] {""}
-   *[other] {" "}and { $unlisted } not listed
-}, { $groups }
-blockage-marker = Why the transaction is pending
-blockage-partition = Why the partition is offline
-blockage-coordinates = Coordinates transaction { $transaction }{ $count ->
-    [0] {""}
-   *[other] , which commits offsets of { $groups }
-}.
-blockage-commit = Commit marker
-blockage-abort = Abort marker
-blockage-queued = Waits on the shared volume.
-blockage-recipient = Is not in the alive set, and has not taken the marker.
-blockage-more-markers = Further markers that wait: { $count }
-blockage-groups = The groups of this partition
-blockage-no-commit = Have no coordinator, and cannot commit.
-blockage-clients = Producers and consumers
-blockage-no-access = Can neither write nor read it.
-blockage-no-leader = Has no leader.
-blockage-replicas = Brokers with a replica
-blockage-down = Presumed down: { $brokers }.
-blockage-running = In sync only for other partitions: { $brokers }.
-blockage-more-partitions = Further partitions without a leader: { $count }
+# shared
 overview-partial = { $count ->
     [0] groups unknown
    *[other] at least { figure-group-count }
-}
-overview-time = as of { $time }
-overview-unknown = Broker unknown
-overview-presumed-dead = likely dead
-overview-leaders = offsets partitions: { $count }
-overview-affected = { $count } affected
-overview-more = + { $count } affected
-overview-others = { $count ->
-    [one] 1 other
-   *[other] { $count } others
 }
 figure-stayed = stayed
 figure-kept = stayed, held by a pin
@@ -263,9 +204,6 @@ figure-offsets-fenced = { $group }.json rejects { $broker }, whose assignment is
 
 ## Images for scripts
 
-figure-coordinates = { $broker } coordinates { $group }
-figure-unserved = { $group } has no running coordinator
-figure-as-listed = Brokers are drawn as the assignment lists them. What they have loaded is unknown.
 figure-simulated-at = Simulated, at { $seconds } s. Moves count from the start.
 figure-release = The simulated release is kaas { $version }.
 figure-rejected-step = Step { $step } was not applied: { $reason }
@@ -295,20 +233,6 @@ group-figure-gap-now = for { $seconds } s
 group-figure-gap-past = assigned after a gap of { $seconds } s
 group-figure-gap-short = after { $seconds } s gap
 figure-no-commit = unknown, no committed offset
-figure-member-partitions = { $count ->
-    [0] no partitions
-    [one] 1 partition
-   *[other] { $count } partitions
-}
-figure-member-lag = { $count ->
-    [one] 1 partition
-   *[other] { $count } partitions
-}, lag { $lag }
-figure-described = { $state ->
-    [none] The tables do not show the group's state.
-   *[other] The group was { $state } when it was described.
-} Tables show commits, not whether members are processing.
-figure-described-unwritable = Offsets partition { $partition } cannot be written, so the group cannot commit.
 figure-no-consumers = The group has no consumers.
 figure-no-partitions = No subscribed partitions.
 figure-more-consumers = { $count } more{ $troubled ->
@@ -350,38 +274,6 @@ figure-heartbeat = heartbeat
 figure-state-after = { $state }, after { $cause }
 
 ## An incident in logs
-
-figure-log-brokers = The group, as the brokers log it
-figure-log-consumer = Unnamed consumer
-figure-log-untimed = In the order of the lines: the log shows no durations.
-figure-log-more = Consumers not drawn: { $count }.
-figure-log-repeats = Whole log: { $count } times in { $time }
-figure-log-last = last assigned: { $partitions }
-figure-log-assigned = assigned
-figure-log-lost = lost
-figure-log-briefly = { $state }, briefly
-figure-log-silence = { $kind ->
-    [gap] no poll for about { $seconds } s
-    [poll] no poll
-    [rejoin] no rejoin
-   *[heartbeat] no heartbeat
-}
-figure-log-timer = { $setting }: { $basis ->
-    [default] { $seconds } s (the default; the log does not state it)
-    [bound] at most { $seconds } s (inferred from the last join)
-   *[stated] { $seconds } s
-}
-figure-log-state = { $state ->
-    [member] in the group
-    [stable] stable
-    [empty] empty
-    [left] left
-    [rebalancing] rebalancing
-    [failing] errors
-    [nocoordinator] no coordinator
-    [out] not in group
-   *[unknown] not shown by the log
-}
 
 figure-run-moves = { $count ->
     [one] { $count } move
@@ -510,7 +402,6 @@ figure-restarts = stops
 
 ## Plans
 
-figure-plan = Groups per broker after each step. Steps: { $steps }. Moves: { $count }.
 figure-moves = { $count ->
     [one] { $count } move
    *[other] { $count } moves
@@ -582,72 +473,3 @@ timeline-brief = ({ $time })
 timeline-break = ({ $time } left out)
 timeline-compressed = ({ $time }, compressed)
 timeline-preview = preview
-
-## Walkthroughs
-
-walkthrough-problem = Step { $number }, field “{ $field }”: { $reason }
-walkthrough-no-time = The run ends at { $end } ms, before { $time } ms.
-walkthrough-no-group = There is no group { $group } at { $time } ms.
-walkthrough-needs-group = This figure needs a group, and there is none at that time.
-walkthrough-none = The scenario has no "walkthrough". Open it in the page, choose Present, and download the scenario.
-walkthrough-unfilled = Step { $number } of the walkthrough: { $placeholder } is misspelt or has no value at that time, and stays as it is.
-walkthrough-failed = An expectation of this scenario fails, so a caption may be false.
-walkthrough-simulated = The figures show a simulation.
-walkthrough-broker-log = Broker log
-walkthrough-consumer-log = Consumer log
-walkthrough-log = Log
-walkthrough-command = Command
-walkthrough-output = Output
-walkthrough-run = Run { $number }
-walkthrough-names = { $count ->
-    [1] { $last }
-   *[other] { $first } and { $more ->
-        [1] { $last }
-       *[other] { $more } more
-    }
-}
-
-## Slides
-
-slide-group = { $broker } coordinates { $group }
-slide-coordinator = A consumer group's coordinator is the broker that tracks its members and stores its offsets.
-slide-hash = Each group has one coordinating broker: the one pinned in assignment.json, or else the hash of its id modulo the number of brokers.
-slide-offsets = A coordinator caches the offsets of its groups, and each commit rewrites the group's whole file from that cache.
-slide-sweep = Each group has one coordinating broker. After a group moves, the sweep drops it from the former broker's memory.
-slide-setup = The cluster starts with { $groups ->
-    [one] 1 group
-   *[other] { $groups } groups
-} on { $brokers ->
-    [one] 1 broker
-   *[other] { $brokers } brokers
-}
-slide-no-group = The cluster has no groups yet
-slide-total = { $count ->
-    [one] In total
-   *[other] In total, across all groups
-}
-slide-total-group = In total, for { $group }
-slide-no-action = no action
-slide-outdated = The run has changed since this caption was written.
-slide-run = { $action } ({ $run })
-slide-for-group = { $action }, for { $group }
-slide-after = { $title } (after “{ $action }”)
-slide-at-risk = Groups that can lose offsets
-slide-stale = Stale groups in memory
-slide-restart = Rolling restart
-slide-rebalance = The group rebalances to assign the partitions again
-slide-difference = Difference
-slide-example-moved = For example, { $group } is on { $broker } instead of { $other }.
-slide-example-stale = For example, { $other } still holds { $group }, which { $broker } coordinates. If the group returns, that outdated state is served again.
-slide-system = { $system }: { $title }
-slide-again = { $title } ({ $count ->
-    [2] second time
-    [3] third time
-   *[other] time { $count }
-})
-sequence-refused = refused
-shares-moved = moved in this step
-shares-sorted = brokers sorted by size
-slide-dropped = { $design }: the transaction's own offsets are dropped if { $clause }
-slide-situation = { $design }: stored offsets are { $outcome } if { $clause }
-slide-condition = That happens only { $condition }.

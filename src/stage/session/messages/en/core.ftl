@@ -134,6 +134,7 @@ session-no-action = This step no longer exists.
 session-no-rule = kaas has no rule "{ $rule }". Its rules are { $known }.
 session-no-variant = Rule "{ $rule }" has no variant "{ $variant }". Its variants are { $known }.
 session-no-interval = { $rule } must be a number of milliseconds up to { $most }, and not "{ $variant }".
+# shared
 session-no-change = This would change nothing.
 session-no-new-group = All of these groups already exist.
 session-last-broker = A cluster needs at least one broker.
@@ -144,25 +145,4 @@ session-restart-manual = A rolling restart needs automatic recompute, read and s
 request-sent-now = A request that is sent immediately cannot have "{ $field }". Remove that field.
 
 # shared
-review-events = Events
-# shared
-review-guarantees = Guarantees
-# shared
-review-upgrade = The upgrade
-# shared
-review-limits = Limits
-# shared
-review-column-event = Event
-# shared
-review-column-measure = Cost (lower is better)
-# shared
-review-column-guarantee = Guarantee
-# shared
-review-column-kaas = kaas
-# shared
-review-column-design = Your design
-# shared
-review-differences = Differences, the most important first
-# shared
 review-no-condition = A design can fail only on "worse", and not on { $value }.
-explore-violated = Violated: { $invariant }

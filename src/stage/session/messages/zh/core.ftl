@@ -106,17 +106,5 @@ session-other-system = 只有 { $other } 有此操作；{ $system } 没有对应
 session-restart-overlap = 这次滚动重启会与另一次重叠。请先跳到那一次的结尾。
 session-restart-manual = 滚动重启需要自动重算、读取和清理。请先关闭手动模式。
 
-review-events = 事件
-review-guarantees = 保证
-review-upgrade = 升级
-review-limits = 局限
-review-column-event = 事件
-review-column-measure = 代价（越低越好）
-review-column-guarantee = 保证
-review-column-kaas = kaas
-review-column-design = 你的设计
-# shared
-review-differences = 差别（按重要性排序）
 # shared
 review-no-condition = 设计只能以 "worse" 为失败条件，不能是 { $value }。
-explore-violated = 被违反：{ $invariant }

@@ -19,7 +19,7 @@ pub struct Member {
     pub is_present: bool,
     /// Whether it got `MEMBER_ID_REQUIRED` and has not joined with its id yet.
     pub(super) is_pending: bool,
-    pub(super) is_leader: bool,
+    pub is_leader: bool,
     /// The generation, or the member epoch in a KIP-848 group.
     pub(super) generation: i32,
     /// The partitions that it may keep, if it uses the consumer protocol.

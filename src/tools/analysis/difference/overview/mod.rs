@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use orrery_input::copy::Extras;
-use orrery_measure::answer::{Answer, GateStatus, Harm, Stage, Tone, Urgency, counted};
+use orrery_measure::answer::{Answer, Diagnosed, GateStatus, Harm, Stage, Tone, Urgency, counted};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::WallTime;
@@ -21,7 +21,7 @@ use crate::evidence::replicas::Replicas;
 use crate::evidence::{Evidence, Snapshot};
 use crate::ignore::{Field, Ignore, Subject};
 use crate::keys;
-use crate::overview::{Blockage, Diagnosed};
+use crate::overview::Blockage;
 use crate::problem::{Detail, Standing};
 
 pub use self::pair::{Copies, Pair};

@@ -1016,8 +1016,6 @@ plan-unfinished-rollout = Kubernetes has not finished a change of the StatefulSe
 plan-do-resolve-hold =
     .action = Analyze the snapshot, and follow the steps of that answer.
     .note = Then plan again from a new snapshot.
-# shared
-only-early-commit-tried = For lost offsets, only a commit before the first join was tried here. Verify and the command explore try the other orders of events.
 plan-recovery-omits = Times omit pod start-up and DNS, with which a group can need up to 25 s.
 plan-answer-no-go = No-go: { $rest }
 plan-answer-unknown = Cannot tell whether the { $restart ->

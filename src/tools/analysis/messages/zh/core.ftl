@@ -902,7 +902,6 @@ plan-unfinished-rollout = Kubernetes 尚未完成 StatefulSet 的变更，随时
 plan-do-resolve-hold =
     .action = 分析该快照，并按其结果中的步骤处理。
     .note = 然后用新的快照重新制定计划。
-only-early-commit-tried = 对于 Offset 丢失，这里只尝试了先于第一次加入的提交。“验证”和 explore 命令会尝试其他事件顺序。
 plan-recovery-omits = 恢复时间不含 Pod 启动和 DNS；算上它们，一个组最长可能需要 25 秒。
 plan-answer-no-go = 不可执行：{ $rest }
 plan-answer-unknown = 无法判断{ $restart ->

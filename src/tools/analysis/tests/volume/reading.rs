@@ -1,7 +1,8 @@
 //! Which files of a volume are read, and what an unread or refused one gives.
 
 use orrery_analysis::volume::report::analyze;
-use orrery_analysis::volume::{File, FileKind, NOT_UTF8, Severity, Volume, is_secret, may_open};
+use orrery_analysis::volume::{File, FileKind, NOT_UTF8, Severity, Volume, may_open};
+use orrery_model::kaas::file_names::is_secret;
 use serde_json::json;
 
 use super::{assignment_file, json_of, line_of, report_of};

@@ -7,7 +7,7 @@ use orrery_model::base::messages::{Locale, Message};
 use orrery_model::base::time::Millis;
 use orrery_model::protocol::event::{Event, EventKind};
 use orrery_scenario::Playback;
-use orrery_session::snapshot::VolumeSnapshot;
+use orrery_snapshot::VolumeSnapshot;
 
 use super::incident::{EARLIER, GROUP, OFFSETS_FILE, VERSION};
 use crate::drill::Observation;

@@ -12,7 +12,7 @@ use orrery_measure::answer::Answer;
 use orrery_model::base::cast::usize_of;
 use orrery_model::base::messages::{Locale, Message};
 use orrery_scenario::{Flavor, Playback};
-use orrery_session::snapshot::Check;
+use orrery_snapshot::Check;
 use strum::VariantArray;
 
 use self::incident::{EARLIER, GROUP, Incident, TOPIC, VERSION};

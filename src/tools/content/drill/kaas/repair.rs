@@ -5,7 +5,7 @@ use orrery_model::base::time::Millis;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::protocol::event::EventKind;
 use orrery_scenario::Playback;
-use orrery_session::snapshot::VolumeSnapshot;
+use orrery_snapshot::VolumeSnapshot;
 use serde_json::{Value, json};
 use strum::VariantArray;
 

@@ -1,8 +1,8 @@
 //! The details of a comparison, each in a dialog: all costs, all guarantees, the upgrade and the limits.
 
 use orrery_model::base::messages::{Key, Message};
-use orrery_session::keys as core;
-use orrery_session::review::{Comparison, EventRows, GuaranteeRow, Row, Trend};
+use orrery_review::keys as core;
+use orrery_review::{Comparison, EventRows, GuaranteeRow, Row, Trend};
 use orrery_verify::offsets::situation::Table;
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! The table of what each repair does to stored offsets, and the order of events of its selected cell.
 
-use orrery_session::review::{Event, Picture};
+use orrery_review::{Event, Picture};
 use orrery_verify::offsets::situation::{Column, Outcome, Situation, Table};
 use yew::prelude::*;
 

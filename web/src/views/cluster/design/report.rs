@@ -1,8 +1,8 @@
 //! The exports of a review.
 
 use orrery_figure::Palette;
-use orrery_figure::review::Image;
-use orrery_session::review::{Entry, Line, Picture};
+use orrery_pictures::review::Image;
+use orrery_review::{Entry, Line, Picture};
 
 use super::review::Known;
 use crate::app::messages::locale;

@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use orrery_measure::answer::Tone;
-use orrery_session::keys as core;
-use orrery_session::review::{Details, Line, Picture, Review, Script, Shares};
+use orrery_review::keys as core;
+use orrery_review::{Details, Line, Picture, Review, Script, Shares};
 use yew::prelude::*;
 
 use super::details::{Opened, counterexample, dialog};

@@ -4,8 +4,8 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use js_sys::Date;
+use orrery_review::{Comparison, Completion, Review};
 use orrery_session::Session;
-use orrery_session::review::{Comparison, Completion, Review};
 use yew::prelude::*;
 
 use crate::app::document::Document;

@@ -1,6 +1,6 @@
 //! What the URL selects in the review: a section of the form, a cell of the table, and the groups of the bars.
 
-use orrery_session::review::Population;
+use orrery_review::Population;
 use orrery_verify::offsets::situation::{Outcome, Situation, Table};
 
 use super::section::Section;

@@ -1,6 +1,6 @@
 //! Presents the review. Its slides are made from the present design, and leave the document's own as they are.
 
-use orrery_figure::walkthrough::review_slides;
+use orrery_pictures::walkthrough::review_slides;
 use yew::prelude::*;
 
 use super::review::use_review;

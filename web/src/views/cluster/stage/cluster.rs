@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use orrery_analysis::overview::Diagnosed;
 use orrery_figure::cluster::{self, ClusterOptions, ClusterState};
 use orrery_figure::{Area, Figure, Frame, Subject};
+use orrery_measure::answer::Diagnosed;
 use orrery_scenario::Flavor;
 use orrery_session::Scene;
 use yew::prelude::*;

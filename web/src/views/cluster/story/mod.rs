@@ -11,9 +11,10 @@ mod steps;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use orrery_analysis::overview::Diagnosed;
 use orrery_figure::cluster::ClusterState;
+use orrery_measure::answer::Diagnosed;
 use orrery_model::kaas::cluster::Loss;
+use orrery_review::exposed_names;
 use orrery_session as session;
 use orrery_session::{Edit, Session};
 use orrery_verify::offsets::Names;
@@ -126,7 +127,7 @@ pub fn use_action_result(
             ActionResult {
                 early_commit,
                 exposed: (headline.as_ref())
-                    .and_then(|told| session.exposed_names(told, followed.as_deref())),
+                    .and_then(|told| exposed_names(&session, told, followed.as_deref())),
                 session,
                 headline,
                 followed,

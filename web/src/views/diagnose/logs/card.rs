@@ -1,7 +1,7 @@
 //! One diagnosis: its figure, its evidence, and where to read more.
 
 use orrery_diagnose::{DiagnosedCause, Line as LogLine};
-use orrery_figure::incident::draw_activity;
+use orrery_pictures::incident::draw_activity;
 use yew::prelude::*;
 
 use super::lines::quote;

@@ -5,9 +5,9 @@ mod time;
 
 use orrery_analysis::difference::overview::Overview;
 use orrery_analysis::ignore::{Ignore, entries};
-use orrery_figure::copies::draw;
 use orrery_measure::answer::{Answer, Command, Tone};
 use orrery_model::protocol::version::Version;
+use orrery_pictures::copies::draw;
 use yew::prelude::*;
 
 use super::accepted::{Accepted, IgnoreList, LIST, use_accepted};

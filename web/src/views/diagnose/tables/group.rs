@@ -2,7 +2,8 @@
 
 use std::cmp::Reverse;
 
-use orrery_figure::{Frame, group::draw_described};
+use orrery_figure::Frame;
+use orrery_pictures::described::draw_described;
 use yew::prelude::*;
 
 use crate::app::messages::{keys, say, t};

@@ -142,7 +142,7 @@ pub fn PlanFigure(props: &ForecastProps) -> Html {
     figure::use_drawing(
         (props.forecast.clone(), props.draining.clone()),
         |frame, (forecast, draining)| {
-            orrery_figure::plan::draw_from(frame, &forecast.plan, draining)
+            orrery_pictures::plan::draw_from(frame, &forecast.plan, draining)
         },
         &|_, _| None,
     )

@@ -1,0 +1,228 @@
+//! The ranked list of the ways in which a design differs from kaas. The headline and the gate follow from it.
+
+use std::cmp::Ordering;
+
+use orrery_measure::experiment::Weight;
+use orrery_model::protocol::design::CommitCheck;
+use orrery_verify::offsets::situation::{Column, Situation};
+use serde::Serialize;
+
+use crate::facts::{Facts, Verdicts};
+use crate::{Event, Metric, Trend};
+
+/// How a design stands beside kaas in one respect.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[serde(rename_all = "lowercase")]
+#[ts(rename = "DesignSide")]
+pub enum Side {
+    Better,
+    Worse,
+    /// A fault that the design leaves.
+    Same,
+    /// A known cost whose size was not compared.
+    Unknown,
+}
+
+/// What differs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Topic {
+    /// Stored offsets, in all situations.
+    AllOffsets,
+    Offsets(Situation),
+    Guarantee(&'static str),
+    Upgrade,
+    /// In the first event that has this side.
+    Cost(Metric, Event),
+    ExtraReads,
+    RefusedCommits,
+}
+
+pub(crate) type Entry = (Topic, Side);
+
+/// How easily a situation loses offsets.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Exposure {
+    Never,
+    OnCondition,
+    Ordinarily,
+}
+
+/// The most important kind comes first.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum Rank {
+    NewLoss,
+    LastingHarm,
+    BrokenGuarantee,
+    Upgrade,
+    Offsets,
+    Pause,
+    Balance,
+    Moves,
+    KeptGuarantee,
+    StillBroken,
+    Uncompared,
+}
+
+impl Topic {
+    /// Its code in JSON, and the id of its situation, guarantee or event.
+    pub(crate) fn code(self) -> (&'static str, Option<&'static str>) {
+        match self {
+            Self::AllOffsets => ("offsets", None),
+            Self::Offsets(situation) => ("offsets", Some(situation.into())),
+            Self::Guarantee(id) => ("guarantee", Some(id)),
+            Self::Upgrade => ("upgrade", None),
+            Self::Cost(measure, event) => (measure.into(), Some(event.into())),
+            Self::ExtraReads => ("extra-reads", None),
+            Self::RefusedCommits => ("refused-commits", None),
+        }
+    }
+
+    pub(crate) const fn is_about_offsets(self) -> bool {
+        matches!(self, Self::AllOffsets | Self::Offsets(_))
+    }
+}
+
+fn rank(entry: &Entry) -> Rank {
+    match *entry {
+        (Topic::Offsets(_), Side::Worse) => Rank::NewLoss,
+        (Topic::AllOffsets | Topic::Offsets(_), _) => Rank::Offsets,
+        (Topic::Guarantee(_), Side::Worse) => Rank::BrokenGuarantee,
+        (Topic::Guarantee(_), Side::Same) => Rank::StillBroken,
+        (Topic::Guarantee(_), _) => Rank::KeptGuarantee,
+        (Topic::Upgrade, _) => Rank::Upgrade,
+        (Topic::Cost(metric, _), _) => match metric.weight() {
+            Weight::Lasting => Rank::LastingHarm,
+            Weight::Pause | Weight::Repeats => Rank::Pause,
+            Weight::Balance => Rank::Balance,
+            Weight::Moves => Rank::Moves,
+        },
+        (Topic::ExtraReads | Topic::RefusedCommits, _) => Rank::Uncompared,
+    }
+}
+
+const fn side(trend: Trend) -> Option<Side> {
+    match trend {
+        Trend::Better => Some(Side::Better),
+        Trend::Worse => Some(Side::Worse),
+        Trend::Same => None,
+    }
+}
+
+/// The most important gain, and the most important cost. For a repair of offsets, a loss that remains is a cost.
+pub(crate) fn headline(entries: &[Entry]) -> [Option<Entry>; 2] {
+    let gain = entries.iter().find(|(_, side)| *side == Side::Better);
+    let is_repair = gain.is_some_and(|(topic, _)| topic.is_about_offsets());
+    let is_cost = |(topic, side): &&Entry| {
+        *side == Side::Worse || (is_repair && *side == Side::Same && topic.is_about_offsets())
+    };
+    [gain.copied(), entries.iter().find(is_cost).copied()]
+}
+
+impl Facts<'_> {
+    /// Empty until the comparison is complete, and for kaas itself.
+    pub(crate) fn differences(&self) -> Vec<Entry> {
+        if !self.is_complete || self.design.is_kaas() {
+            return Vec::new();
+        }
+        let (proposals, (own, generated)) = (self.design.design, self.disputed);
+        let others = [
+            (own > 0 || generated > Some(0), Topic::Upgrade, Side::Worse),
+            (proposals.reads_more(), Topic::ExtraReads, Side::Unknown),
+            (proposals.commit_check == CommitCheck::Member, Topic::RefusedCommits, Side::Unknown),
+        ];
+        let others = others
+            .into_iter()
+            .filter_map(|(applies, topic, side)| applies.then_some((topic, side)));
+        let guarantees = self.guarantees.iter().filter_map(|both| {
+            let side = side(both.trend()).or((both.broken() == [true; 2]).then_some(Side::Same))?;
+            both.situation().is_none().then_some((Topic::Guarantee(both.id()), side))
+        });
+        let mut all = self.of_offsets();
+        all.extend(guarantees.chain(others).chain(self.of_events()));
+        // A group that nobody coordinates costs nothing, and that is no gain.
+        if all
+            .iter()
+            .any(|entry| matches!(entry, (Topic::Cost(Metric::UnservedGroups, _), Side::Worse)))
+        {
+            all.retain(|(_, side)| *side != Side::Better);
+        }
+        all.sort_by_key(rank);
+        all
+    }
+
+    /// Whether this design has a difference of `whole`, to the same extent.
+    pub(crate) fn shares(&self, entry: Entry, whole: &Self) -> bool {
+        match entry {
+            (Topic::Cost(measure, event), own) => {
+                self.pair(event, measure).and_then(|pair| side(pair.trend())) == Some(own)
+            }
+            (Topic::Offsets(situation), _) => {
+                self.exposures(situation) == whole.exposures(situation)
+            }
+            _ => self.differences().contains(&entry),
+        }
+    }
+
+    pub(crate) fn of_offsets(&self) -> Vec<Entry> {
+        let exposures = Situation::ALL.map(|situation| self.exposures(situation));
+        if exposures.iter().all(|[_, own]| *own == Exposure::Never) {
+            return vec![(Topic::AllOffsets, Side::Better)];
+        }
+        if exposures.iter().all(|[kaas, own]| kaas == own) {
+            return vec![(Topic::AllOffsets, Side::Same)];
+        }
+        let sides =
+            Situation::ALL.into_iter().zip(exposures).filter_map(|(situation, [kaas, own])| {
+                let side = match own.cmp(&kaas) {
+                    Ordering::Less => Side::Better,
+                    Ordering::Greater => Side::Worse,
+                    Ordering::Equal if own == Exposure::Never => return None,
+                    Ordering::Equal => Side::Same,
+                };
+                Some((Topic::Offsets(situation), side))
+            });
+        sides.collect()
+    }
+
+    /// For kaas, and then for the design. A loss that only the search finds counts in full.
+    fn exposures(&self, situation: Situation) -> [Exposure; 2] {
+        let is_own = |both: &&Verdicts<'_>| both.situation() == Some(situation);
+        let [kaas_breaks, own_breaks] =
+            self.guarantees.iter().find(is_own).map_or([true; 2], |both| both.broken());
+        let exposure = |column: Option<&Column>, is_broken: bool| match column
+            .and_then(|own| own.outcome(situation))
+        {
+            Some(outcome) if outcome.condition_of_loss().is_some() => Exposure::OnCondition,
+            Some(outcome) if outcome.loss.is_none() && !is_broken => Exposure::Never,
+            _ => Exposure::Ordinarily,
+        };
+        let [kaas, own] = self.offsets;
+        [exposure(kaas, kaas_breaks), exposure(own, own_breaks)]
+    }
+
+    /// The worst measure comes first. A cost that follows from the situations or from another cost is left out.
+    fn of_events(&self) -> Vec<Entry> {
+        let has_trend = |event, measure, trend| {
+            self.pair(event, measure).is_some_and(|pair| pair.trend() == trend)
+        };
+        let follows = |event, measure, trend| match measure {
+            Metric::OffsetsAtRisk | Metric::OffsetsAtRiskWithAssign => {
+                trend == Trend::Better || has_trend(event, Metric::Moves, trend)
+            }
+            Metric::BusiestAfterwards => {
+                event != Event::RollingRestart && has_trend(event, Metric::Busiest, trend)
+            }
+            _ => false,
+        };
+        let differing =
+            self.pairs.iter().filter(|pair| !follows(pair.event, pair.measure, pair.trend()));
+        let mut all = Vec::from_iter(
+            differing.filter_map(|pair| Some((pair.measure, side(pair.trend())?, pair.event))),
+        );
+        all.sort_by_key(|(measure, side, _)| (*measure, *side == Side::Better));
+        all.dedup_by_key(|(measure, side, _)| (*measure, *side));
+        Vec::from_iter(
+            all.into_iter().map(|(measure, side, event)| (Topic::Cost(measure, event), side)),
+        )
+    }
+}

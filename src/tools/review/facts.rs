@@ -1,0 +1,235 @@
+//! Compares the results of a design with those of kaas.
+
+use orrery_measure::experiment::Measured;
+use orrery_session::TimedDesign;
+use orrery_verify::explore::Verdict;
+use orrery_verify::offsets::situation::{Column, Situation, Table};
+use serde::Serialize;
+
+use crate::upgrade::disputed_groups;
+use crate::{Event, Metric, Outcome, Question, Review};
+
+/// Counts of groups that chance has placed, and that differ by fewer standard deviations, are the same.
+const DEVIATIONS: u64 = 3;
+
+/// How a design compares with kaas.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, strum::IntoStaticStr, ts_rs::TS)]
+#[serde(rename_all = "lowercase")]
+#[strum(serialize_all = "lowercase")]
+#[ts(rename = "DesignTrend")]
+pub enum Trend {
+    Better,
+    Same,
+    Worse,
+}
+
+/// One measure of one event, for kaas and then for the design.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Pair {
+    pub(crate) event: Event,
+    pub(crate) measure: Metric,
+    pub(crate) own: [u64; 2],
+    /// The counts among the generated groups. If there are any, they decide.
+    pub(crate) generated: Option<[u64; 2]>,
+    /// Those that decide, as they were measured.
+    pub(crate) measured: [Measured; 2],
+    /// Whether the design places groups on other brokers, so that chance decides which of them an event affects.
+    is_reshuffled: bool,
+    /// Whether the design changes how offsets are loaded or committed.
+    is_repair: bool,
+}
+
+/// One guarantee, for kaas and then for the design.
+#[derive(Clone, Copy)]
+pub(crate) struct Verdicts<'r>(pub(crate) [&'r Verdict; 2]);
+
+/// All that is known so far of one design beside kaas.
+pub(crate) struct Facts<'r> {
+    pub(crate) design: TimedDesign,
+    pub(crate) pairs: Vec<Pair>,
+    /// Empty until all searches are done.
+    pub(crate) guarantees: Vec<Verdicts<'r>>,
+    /// Whether every event and search is done.
+    pub(crate) is_complete: bool,
+    /// The groups on which old and new brokers disagree: the cluster's own, and the generated ones.
+    pub(crate) disputed: (u32, Option<u32>),
+    /// What happens to stored offsets in kaas, and in the design.
+    pub(crate) offsets: [Option<&'r Column>; 2],
+    /// The same for each repair, and for the other release.
+    pub(crate) table: &'r Table,
+}
+
+/// Whether chance explains the difference between two counts of groups.
+pub(crate) const fn is_within_chance(first: u64, second: u64) -> bool {
+    first.abs_diff(second).pow(2) <= DEVIATIONS.pow(2) * (first + second)
+}
+
+impl Pair {
+    pub(crate) fn deciding(self) -> [u64; 2] {
+        self.generated.unwrap_or(self.own)
+    }
+
+    pub(crate) fn trend(self) -> Trend {
+        let [kaas, design] = self.deciding();
+        let has_zero = kaas.min(design) == 0;
+        let is_likely = is_within_chance(kaas, design);
+        let is_chance = match self.measure {
+            Metric::LongestPause | Metric::LongestOutage | Metric::RepeatedPerMove => {
+                self.is_reshuffled && has_zero
+            }
+            Metric::IdleBrokers => self.is_reshuffled && self.generated.is_none(),
+            _ if self.generated.is_some() => !has_zero && is_likely,
+            Metric::Busiest | Metric::BusiestAfterwards | Metric::Moves => {
+                self.is_reshuffled && is_likely
+            }
+            Metric::OffsetsAtRisk | Metric::OffsetsAtRiskWithAssign => {
+                self.is_reshuffled && is_likely && !(self.is_repair && design == 0)
+            }
+            _ => false,
+        };
+        let [kaas, design] = self.measured;
+        match design.compared_with(kaas) {
+            std::cmp::Ordering::Less if !is_chance => Trend::Better,
+            std::cmp::Ordering::Greater if !is_chance => Trend::Worse,
+            _ => Trend::Same,
+        }
+    }
+}
+
+impl Verdicts<'_> {
+    pub(crate) const fn id(self) -> &'static str {
+        let Self([kaas, _]) = self;
+        kaas.invariant
+    }
+
+    /// Its row in the table of offsets.
+    pub(crate) fn situation(self) -> Option<Situation> {
+        Situation::of(self.id())
+    }
+
+    pub(crate) fn broken(self) -> [bool; 2] {
+        self.0.map(|verdict| !verdict.steps.is_empty())
+    }
+
+    pub(crate) fn trend(self) -> Trend {
+        match self.broken() {
+            [true, false] => Trend::Better,
+            [false, true] => Trend::Worse,
+            _ => Trend::Same,
+        }
+    }
+}
+
+impl Review {
+    pub(crate) fn facts(&self, design: TimedDesign) -> Facts<'_> {
+        let both = [design.released(), design];
+        let outcomes = Event::ALL.map(|event| (event, both.map(|own| self.outcome(own, event))));
+        let disputed = self.trial(design).map_or((0, None), |trial| trial.disputed);
+        let (mut pairs, is_reshuffled) = (Vec::new(), disputed.0 > 0 || moves_others(disputed));
+        for (event, outcomes) in outcomes {
+            if let [Some(Ok(kaas)), Some(Ok(own))] = outcomes {
+                pairs.extend(kaas.own.keys().filter_map(|measure| {
+                    pair(
+                        event,
+                        *measure,
+                        [kaas, own],
+                        is_reshuffled,
+                        design.design.changes_offsets(),
+                    )
+                }));
+            }
+        }
+        let has_same_commits = !moves_others(disputed) && design.keeps_pace();
+        pairs.retain(|pair| pair.measure != Metric::RepeatedPerMove || has_same_commits);
+        let [kaas, own] = both.map(|own| {
+            let reports = Question::about(own.design).map(|question| self.searched(question));
+            let reports = reports.into_iter().collect::<Option<Vec<_>>>();
+            Vec::from_iter(
+                reports.into_iter().flatten().flat_map(|searched| &searched.report.verdicts),
+            )
+        });
+        let guarantees =
+            Vec::from_iter(kaas.into_iter().zip(own).map(|(kaas, own)| Verdicts([kaas, own])));
+        let is_played = outcomes.iter().all(|(_, both)| both.iter().all(Option::is_some));
+        let is_complete = is_played && !guarantees.is_empty();
+        Facts {
+            pairs,
+            guarantees,
+            is_complete,
+            disputed,
+            design,
+            offsets: both.map(|own| self.trial(own).map(|trial| &trial.offsets)),
+            table: &self.table,
+        }
+    }
+
+    /// Counts [`Facts::disputed`].
+    pub(crate) fn count_disputed(&self, design: TimedDesign) -> Option<(u32, Option<u32>)> {
+        let stage = self.stage.as_ref()?;
+        let kaas = stage.cluster.kaas().ok()?;
+        let own = disputed_groups(kaas.reference()?.assignment(), kaas.group_ids(), design.design);
+        let generated = stage.generated.as_ref().map(|start| {
+            disputed_groups(
+                &start.assignment,
+                &start.groups.keys().cloned().collect(),
+                design.design,
+            )
+        });
+        Some((own, generated))
+    }
+}
+
+/// Whether a design places a few groups otherwise than kaas. Chance then decides which consumers move, and what they repeat.
+pub(crate) const fn moves_others(disputed: (u32, Option<u32>)) -> bool {
+    matches!(disputed, (_, Some(1..)))
+}
+
+fn pair(
+    event: Event,
+    measure: Metric,
+    [kaas, design]: [&Outcome; 2],
+    is_reshuffled: bool,
+    is_repair: bool,
+) -> Option<Pair> {
+    let generated = kaas.generated.get(&measure).zip(design.generated.get(&measure));
+    let own = [*kaas.own.get(&measure)?, *design.own.get(&measure)?];
+    let values = |both: [Measured; 2]| both.map(|own| own.value);
+    // A risk to the cluster's own groups counts, even if no generated group moves.
+    let is_unseen = |counts: &[Measured; 2]| {
+        measure <= Metric::OffsetsAtRiskWithAssign
+            && values(*counts) == [0, 0]
+            && values(own) != [0, 0]
+    };
+    let generated =
+        generated.map(|(kaas, design)| [*kaas, *design]).filter(|counts| !is_unseen(counts));
+    Some(Pair {
+        event,
+        measure,
+        own: values(own),
+        generated: generated.map(values),
+        measured: generated.unwrap_or(own),
+        is_reshuffled,
+        is_repair,
+    })
+}
+
+impl Facts<'_> {
+    pub(crate) fn pair(&self, event: Event, measure: Metric) -> Option<Pair> {
+        let mut pairs = self.pairs.iter().copied();
+        pairs.find(|pair| (pair.event, pair.measure) == (event, measure))
+    }
+
+    /// The number of guarantees that neither design keeps.
+    pub(crate) fn broken_in_both(&self) -> usize {
+        self.guarantees.iter().filter(|both| both.broken() == [true; 2]).count()
+    }
+
+    /// Whether any event can lose offsets, in kaas and in the design.
+    pub(crate) fn has_risk(&self, measure: Metric) -> [bool; 2] {
+        let pairs = self.pairs.iter().filter(|pair| pair.measure == measure);
+        let counts = pairs.flat_map(|pair| [pair.own, pair.deciding()]);
+        counts.fold([false; 2], |[kaas, own], [more, more_own]| {
+            [kaas || more > 0, own || more_own > 0]
+        })
+    }
+}

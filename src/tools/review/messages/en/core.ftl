@@ -1,0 +1,23 @@
+## The lab
+
+# shared
+review-events = Events
+# shared
+review-guarantees = Guarantees
+# shared
+review-upgrade = The upgrade
+# shared
+review-limits = Limits
+# shared
+review-column-event = Event
+# shared
+review-column-measure = Cost (lower is better)
+# shared
+review-column-guarantee = Guarantee
+# shared
+review-column-kaas = kaas
+# shared
+review-column-design = Your design
+# shared
+review-differences = Differences, the most important first
+explore-violated = Violated: { $invariant }
