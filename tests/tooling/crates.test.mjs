@@ -14,13 +14,38 @@ test("the page and the library do not compile the wire codec", () => {
   assert.doesNotMatch(tree, /kafka-protocol|orrery-lab/);
 });
 
+const crates = (layer) =>
+  trackedFiles(`:(glob)src/${layer}/*/Cargo.toml`).map((path) => `orrery-${path.split("/")[2]}`);
+const used = (name, edges) =>
+  new Set(output("cargo", "tree", "--locked", `--package=${name}`, `--edges=${edges}`).match(/orrery-\w+(?= v)/g));
+
+test("a crate and its tests use only their own layer and those below", () => {
+  for (const [layer, above] of [
+    ["core", ["stage", "tools"]],
+    ["stage", ["tools"]],
+  ]) {
+    const forbidden = new Set(above.flatMap(crates));
+    for (const name of crates(layer)) assert.deepEqual([...used(name, "all").intersection(forbidden)], [], name);
+  }
+});
+
+test("the shell and the Cluster view reach the tools only through web/src/tools/mod.rs", () => {
+  const path = new RegExp(`\\b(orrery|tools::[a-z_]+|${crates("tools").join("|").replaceAll("-", "_")})::`);
+  assert.match(readFileSync("web/src/tools/mod.rs", "utf8"), path);
+  const others = trackedFiles("web/src", ":!web/src/tools");
+  assert.deepEqual(
+    others.filter((file) => path.test(readFileSync(file, "utf8"))),
+    [],
+  );
+});
+
 test("each crate of the core has one binary of integration tests", () => {
   const { packages, workspace_default_members: defaults } = JSON.parse(
     output("cargo", "metadata", "--no-deps", "--format-version=1"),
   );
   const tested = packages.filter(({ dependencies }) => dependencies.some(({ name }) => name === "orrery-testing"));
   const core = tested.filter(({ name }) => name !== "orrery-web");
-  assert.equal(core.length, trackedFiles(":(glob)src/*/*/build.rs").length + 1);
+  assert.equal(core.length, trackedFiles(":(glob)src/*/*/tests/main.rs").length + 1);
   assert.deepEqual(defaults.sort(), core.map(({ id }) => id).sort());
   for (const { name, targets } of core) {
     const tests = targets.filter(({ kind }) => kind.includes("test")).map((target) => target.name);

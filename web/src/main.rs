@@ -5,6 +5,7 @@
 
 mod app;
 mod platform;
+mod tools;
 mod views;
 mod widgets;
 

@@ -17,7 +17,7 @@ const strings = (value) => (typeof value === "string" ? [value] : Object.values(
 
 const handWritten = [...filesIn(".", ".md"), ...filesIn("docs", ".md"), ...filesIn("npm", ".md")];
 const texts = [
-  ...[...handWritten, ...filesIn("docs/reference", ".md"), join(root, "web/src/views/diagnose/start.rs")].map(read),
+  ...[...handWritten, ...filesIn("docs/reference", ".md"), join(root, "web/src/tools/diagnose/start.rs")].map(read),
   ...filesIn("src/tools/content/lessons", ".json").flatMap((path) => strings(JSON.parse(read(path)))),
   ...["en", "zh"].map((language) => cli(0, ["analyze", "--help", "--lang", language]).stdout),
 ];

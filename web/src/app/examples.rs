@@ -5,10 +5,10 @@ use serde::{Deserialize, Serialize};
 
 use crate::app::document::{Document, DocumentAction};
 use crate::app::messages::{Key, keys, say, t};
-use crate::app::open::input::Input;
 use crate::app::progress::{Task, TaskResult};
 use crate::app::route::Route;
 use crate::app::{Open, open};
+use crate::tools::{Input, open_volume};
 use crate::views::cluster::state::{Comparison, Setting, group_route};
 
 pub struct Example {
@@ -140,7 +140,7 @@ pub async fn sample_volume(task: &Task) -> TaskResult<Open> {
     let archive = include_bytes!("../../examples/volume.tar");
     match Input::of_bytes(archive, None, task).await? {
         Input::Volume { name, files } => {
-            let mut open = open::volume(name, files, task).await?;
+            let mut open = open_volume(name, files, task).await?;
             open.document = titled(&open.document, keys::EXAMPLE_VOLUME);
             Ok(open)
         }

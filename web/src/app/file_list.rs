@@ -3,7 +3,6 @@
 use std::iter;
 
 use js_sys::{Array, Uint8Array};
-use orrery_input::volume::{File, FileView};
 use serde::Serialize;
 use serde_json::Deserializer;
 use web_sys::Blob;
@@ -11,6 +10,7 @@ use web_sys::Blob;
 use crate::app::progress::{Task, TaskResult};
 use crate::app::record::damaged;
 use crate::platform::browser;
+use crate::tools::{File, FileView};
 
 /// Parses the array one element at a time.
 pub async fn read(json: &str, task: &Task) -> TaskResult<Vec<File>> {

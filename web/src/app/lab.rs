@@ -3,7 +3,6 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-use orrery_content::{DrillStatus, LabDrill};
 use orrery_measure::ownership::Observed;
 use orrery_session::{Edit, Follower, Session, SessionError};
 use serde::Deserialize;
@@ -13,6 +12,7 @@ use crate::app::messages::{keys, t, tell};
 use crate::app::progress::{Task, TaskResult};
 use crate::app::{Open, notice};
 use crate::platform::{browser, dom, http};
+use crate::tools::{DrillStatus, LabDrill};
 use crate::widgets::same::Same;
 
 /// The steps and deadlines to simulate in one browser task.

@@ -1,8 +1,6 @@
 //! The document, its links and storage, and the frame around the views.
 
 pub mod commands;
-pub mod copy;
-pub mod diagnosis;
 pub mod document;
 pub mod drafts;
 pub mod examples;
@@ -10,7 +8,6 @@ mod file_list;
 mod history;
 pub mod lab;
 pub mod link;
-pub mod logs;
 pub mod messages;
 pub mod names;
 pub mod notice;
@@ -24,8 +21,6 @@ pub mod shell;
 mod signal;
 mod state;
 pub mod storage;
-pub mod tables;
-pub mod volume;
 
 use self::document::Document;
 use self::route::Route;

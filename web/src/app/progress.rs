@@ -6,7 +6,6 @@ use std::rc::Rc;
 
 use gloo::timers::callback::Interval;
 use js_sys::Date;
-use orrery_input::Steps;
 use orrery_model::base::duration;
 use yew::prelude::*;
 
@@ -14,6 +13,7 @@ use crate::app::messages::{Key, keys, say, t};
 use crate::app::notice;
 use crate::app::signal::{Signal, use_signal};
 use crate::platform::browser;
+use crate::tools::Steps;
 use crate::widgets::same::Same;
 
 /// Why a task ended without a result.

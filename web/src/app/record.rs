@@ -4,20 +4,17 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-use orrery_analysis::volume::File;
 use orrery_model::protocol::version::Version;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 
 use crate::app::Open;
-use crate::app::copy::OpenedCopy;
 use crate::app::document::Document;
 use crate::app::messages::{keys, t};
 use crate::app::progress::{Task, TaskResult};
 use crate::app::route::Route;
-use crate::app::tables::OpenedTables;
-use crate::app::volume::OpenedVolume;
+use crate::tools::{File, OpenedCopy, OpenedTables, OpenedVolume};
 
 /// The members of a JSON object. They stay text because the core's parser reports positions and
 /// keeps 64-bit numbers exact.

@@ -5,8 +5,9 @@ use std::rc::Rc;
 use std::str::FromStr;
 use std::sync::Arc;
 
-use orrery_content::{BuiltIn, TOUR};
 use yew::AttrValue;
+
+use crate::tools::{BuiltIn, TOUR};
 
 /// The name of the slides of a design review. They are made whenever they are presented.
 pub const REVIEW: &str = "review";

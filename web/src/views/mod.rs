@@ -1,10 +1,4 @@
-//! The views, grouped by task. Each `model` module holds view data and uses no DOM.
+//! The Cluster view. The other views are in `tools`.
 
-mod background;
+pub mod background;
 pub mod cluster;
-pub mod diagnose;
-pub mod learn;
-pub mod plan;
-pub mod present;
-mod replay;
-pub mod verify;

@@ -5,9 +5,9 @@ use std::rc::Rc;
 use orrery_measure::answer::{Command, Entered, Fields, Target, Variable};
 use yew::prelude::*;
 
-use crate::app::copy::OpenedCopy;
 use crate::app::messages::{keys, locale, t, tell};
 use crate::platform::dom;
+use crate::tools::OpenedCopy;
 use crate::widgets::fold::disclosure;
 use crate::widgets::ui;
 

@@ -4,7 +4,7 @@ use orrery_session::Change;
 
 use super::Document;
 use crate::app::messages::{keys, say, t, tell};
-use crate::views::cluster::design::quoted_labels;
+use crate::tools::quoted_labels;
 
 impl Document {
     pub fn undo_label(&self) -> Option<String> {

@@ -11,10 +11,8 @@ use std::ops::Deref;
 use std::rc::Rc;
 use std::sync::atomic::{AtomicU32, Ordering};
 
-use orrery_analysis::volume::File;
 use orrery_model::base::time::Millis;
 use orrery_model::kaas::file_names::is_secret;
-use orrery_review::Script;
 use orrery_scenario as scenario;
 use orrery_scenario::{Flavor, Scenario, ScenarioError, Stride, walkthrough};
 use orrery_session::{
@@ -23,12 +21,10 @@ use orrery_session::{
 use serde::{Deserialize, Serialize};
 
 use self::pending::{Pending, Purpose};
-use crate::app::copy::OpenedCopy;
 use crate::app::examples::Question;
 use crate::app::lab::Lab;
 use crate::app::messages::{Locale, keys, locale, say, t, tell};
-use crate::app::tables::OpenedTables;
-use crate::app::volume::OpenedVolume;
+use crate::tools::{File, OpenedCopy, OpenedTables, OpenedVolume, Script, shared};
 use crate::widgets::same::Same;
 
 /// A volume with more groups is simulated only once a view needs it.
@@ -343,7 +339,7 @@ impl Document {
 
     /// Like [`Self::snapshots`], for a link or an HTML file.
     pub fn shared_snapshots(&self) -> Vec<Vec<File>> {
-        orrery_input::copy::shared(&self.snapshots())
+        shared(&self.snapshots())
     }
 
     /// Whether the document came from a volume or from Kafka's tables.

@@ -6,10 +6,8 @@ use std::rc::Rc;
 use orrery_model::base::time::Millis;
 use orrery_model::protocol::version::Version;
 use orrery_session::{Files, Job, Progress, Record, Session, SessionError};
-use orrery_snapshot::session_of_tables;
 
-use crate::app::tables::OpenedTables;
-use crate::app::volume::OpenedVolume;
+use crate::tools::{OpenedTables, OpenedVolume, session_of_tables};
 use crate::widgets::same::Same;
 
 /// The deadlines and events to simulate in one browser task.

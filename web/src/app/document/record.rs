@@ -1,6 +1,5 @@
 //! The JSON record of a document in links and in browser storage. See docs/ARCHITECTURE.md.
 
-use orrery_analysis::volume::File;
 use orrery_model::base::json::Json;
 use orrery_model::base::time::Millis;
 use orrery_model::kaas::command::Command;
@@ -13,8 +12,7 @@ use serde_json::value::RawValue;
 
 use super::{Document, DocumentAction, Title, parse, pending, remove_secrets};
 use crate::app::messages::{keys, t};
-use crate::app::tables::OpenedTables;
-use crate::app::volume::OpenedVolume;
+use crate::tools::{File, OpenedTables, OpenedVolume};
 use crate::widgets::same::Same;
 
 #[derive(Serialize, Deserialize)]

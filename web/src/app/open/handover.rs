@@ -1,14 +1,12 @@
 //! Documents that come with the page: served by `kaas-orrery open`, or embedded in its HTML file.
 
-use orrery_input::detect::may_belong_to_volume;
-
 use crate::app::messages::{keys, t};
 use crate::app::progress::{Task, TaskResult};
 use crate::app::record::Record;
 use crate::app::storage::Loaded;
-use crate::app::tables::{self, OpenedTables};
 use crate::app::{Open, file_list};
 use crate::platform::{dom, http};
+use crate::tools::{OpenedTables, may_belong_to_volume, open_tables, open_volume};
 
 /// The id of the element that holds a scenario, or the files of a volume.
 pub const INPUT_ELEMENT: &str = "given";
@@ -35,7 +33,7 @@ pub async fn embedded(task: &Task) -> TaskResult<Option<Loaded>> {
             Loaded::restored(record.restore(task).await?)
         }
         (None, Some(files)) if files.starts_with('[') => Loaded::new(volume(&files, task).await?),
-        (None, Some(scenario)) => super::scenario(&scenario, task).await?,
+        (None, Some(scenario)) => crate::app::open::scenario(&scenario, task).await?,
         (None, None) => return Ok(None),
     }))
 }
@@ -46,7 +44,7 @@ async fn volume(json: &str, task: &Task) -> TaskResult<Open> {
     if !files.iter().any(may_belong_to_volume)
         && let Some(opened) = OpenedTables::find(&files)?
     {
-        return Ok(tables::open(opened)?);
+        return Ok(open_tables(opened)?);
     }
-    super::volume(String::new(), files, task).await
+    open_volume(String::new(), files, task).await
 }

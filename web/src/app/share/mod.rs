@@ -9,7 +9,6 @@ mod svg;
 mod tables;
 
 use orrery_model::kaas::cluster::ASSIGNMENT;
-use orrery_pictures::walkthrough;
 use orrery_scenario::Flavor;
 use orrery_session::Systems;
 
@@ -20,7 +19,7 @@ use crate::app::progress::{Task, TaskError, TaskResult};
 use crate::app::route::{Route, View};
 use crate::app::{link, open};
 use crate::platform::{address, browser, raster};
-use crate::views::plan;
+use crate::tools::{PlanReport, export, export_plan};
 use crate::widgets::ticket;
 
 /// An item of the Share menu.
@@ -52,7 +51,7 @@ pub fn url(document: &Document, route: &Route) -> Option<String> {
 
 /// `files` are paths with their texts.
 pub fn download_zip(name: &str, files: &[(String, String)]) -> Result<(), String> {
-    let bytes = walkthrough::export::zip(files).ok_or_else(|| t(keys::COMMON_BROWSER_ERROR))?;
+    let bytes = export::zip(files).ok_or_else(|| t(keys::COMMON_BROWSER_ERROR))?;
     let parts = js_sys::Array::of1(&js_sys::Uint8Array::from(bytes.as_slice()));
     browser::blob(&parts).map(|blob| browser::download_blob(name, &blob))
 }
@@ -80,7 +79,7 @@ impl Export {
                     return Err(TaskError::Cancelled);
                 };
                 let steps = show_all()?;
-                let mut files = walkthrough::export::Files::new(&document.deck_title(), locale());
+                let mut files = export::Files::new(&document.deck_title(), locale());
                 for (done, step) in steps.iter().enumerate() {
                     task.advance(done, steps.len()).await?;
                     files.add(step);
@@ -105,13 +104,13 @@ impl Format {
         }
         let document = open::computed(document, task).await?;
         let shows_plan = route.view == View::Plan;
-        let plan = |report| plan::export(report, &document, route.options(View::Plan), task);
+        let plan = |report| export_plan(report, &document, route.options(View::Plan), task);
         Ok(match self {
             Self::Scenario => document.scenario_text()?,
             Self::Assignment => assignment(&document, task).await?,
             Self::Markdown => {
                 let mut report = match screen::complete(task).await? {
-                    _ if shows_plan => plan(plan::Report::Markdown).await?,
+                    _ if shows_plan => plan(PlanReport::Markdown).await?,
                     Screen::Report(report) => {
                         markdown::title(&document) + "\n" + &report.markdown()
                     }
@@ -123,7 +122,7 @@ impl Format {
                 report
             }
             Self::Csv => match screen::complete(task).await? {
-                _ if shows_plan => plan(plan::Report::Csv).await?,
+                _ if shows_plan => plan(PlanReport::Csv).await?,
                 Screen::Report(report) => tables::entries(&report.entries()),
                 screen => tables::moves(&journal::of(&document, &screen, task).await?),
             },

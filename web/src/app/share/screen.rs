@@ -4,13 +4,12 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use orrery_figure::Palette;
-use orrery_pictures::walkthrough::ShownStep;
-use orrery_review::Entry;
 use orrery_session::Session;
 use yew::prelude::*;
 
 use crate::app::progress::{Task, TaskResult};
 use crate::platform::browser;
+use crate::tools::{Entry, ShownStep};
 
 /// How long an export waits before it looks again whether the view has its results.
 const POLL_MS: u32 = 50;

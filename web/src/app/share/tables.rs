@@ -1,9 +1,8 @@
 //! Moves and tables as CSV. Column names are the same in every language.
 
-use orrery_review::Entry;
-
 use super::csv::Table;
 use super::journal::Journal;
+use crate::tools::Entry;
 
 pub fn moves(journals: &[Journal]) -> String {
     let mut table =

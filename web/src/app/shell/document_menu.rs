@@ -8,13 +8,13 @@ use yew::prelude::*;
 use crate::app::commands::{Command, use_commands};
 use crate::app::document::DocumentAction;
 use crate::app::examples::{EXAMPLES, Example};
-use crate::app::logs::Logs;
 use crate::app::messages::{keys, locale, say, t};
 use crate::app::open::Opener;
 use crate::app::state::State;
 use crate::app::storage::{self, DocumentKey, Entry, Loaded};
 use crate::app::{Open, drafts, names, notice};
 use crate::platform::dom;
+use crate::tools::Logs;
 use crate::widgets::menu::{Menu, MenuGroup, MenuItem};
 use crate::widgets::panel::Dialog;
 

@@ -14,7 +14,7 @@ use crate::app::route::{Navigation, Route, View};
 use crate::app::state::State;
 use crate::app::{Open, history};
 use crate::platform::dom;
-use crate::views::present;
+use crate::tools::start_presenting;
 use crate::widgets::menu::{Menu, MenuItem};
 
 #[derive(PartialEq, Properties)]
@@ -46,7 +46,7 @@ pub(super) fn Header(HeaderProps { state, callbacks }: &HeaderProps) -> Html {
     let on_present = use_callback(
         (document.clone(), route.clone(), callbacks.clone()),
         |(), (document, route, callbacks)| {
-            present::start(
+            start_presenting(
                 document.clone(),
                 route.clone(),
                 callbacks.on_action.clone(),

@@ -1,17 +1,17 @@
 //! The bar above a running lab. It also keeps the document up to date.
 
 use gloo::timers::callback::Timeout;
+use orrery_model::base::duration;
 use yew::prelude::*;
 
 use super::lab_drill;
 use crate::app::document::DocumentAction;
 use crate::app::lab::{Lab, Recording};
 use crate::app::messages::{Locale, keys, say, t};
-use crate::app::open::{self, Opener};
-use crate::app::{notice, progress};
+use crate::app::open::Opener;
+use crate::app::{notice, open, progress};
 use crate::platform::{browser, dom};
 use crate::widgets::same::Same;
-use orrery_model::base::duration;
 
 /// The pause between two updates.
 const POLL_MS: u32 = 300;

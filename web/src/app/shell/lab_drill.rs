@@ -1,9 +1,9 @@
 //! The task of a lab's drill, and its cause once it is solved.
 
-use orrery_content::{DrillStatus, LabDrill};
 use yew::prelude::*;
 
 use crate::app::messages::{keys, t};
+use crate::tools::{DrillStatus, LabDrill};
 use crate::widgets::ui;
 
 pub fn view(drill: &LabDrill, status: DrillStatus) -> Html {

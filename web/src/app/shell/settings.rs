@@ -9,6 +9,7 @@ use crate::app::commands::{Command, use_commands};
 use crate::app::messages::{Key, Locale, keys, say, t};
 use crate::app::preferences::{Preferences, Theme};
 use crate::app::route::Navigation;
+use crate::tools::TOUR;
 use crate::widgets::menu::{Menu, MenuGroup, MenuItem};
 
 #[derive(PartialEq, Properties)]
@@ -31,7 +32,7 @@ pub fn SettingsMenu(props: &SettingsMenuProps) -> Html {
     html! {
         <>
             <Menu label={t(keys::SHELL_MORE)} icon="more" class="ghost">
-                <MenuItem label={t(keys::SHELL_TOUR)} on_select={props.on_navigate.reform(|()| Navigation::Present(Some(orrery_content::TOUR)))} />
+                <MenuItem label={t(keys::SHELL_TOUR)} on_select={props.on_navigate.reform(|()| Navigation::Present(Some(TOUR)))} />
                 <MenuItem label={t(keys::SHELL_PALETTE)} on_select={|()| palette::open()} />
                 <MenuItem label={t(keys::SHELL_HELP)} on_select={show_help.reform(|()| true)} />
                 <hr />

@@ -5,12 +5,12 @@ use yew::prelude::*;
 
 use crate::app::commands::{Command, use_commands};
 use crate::app::document::Document;
-use crate::app::logs::Logs;
 use crate::app::messages::{Key, Locale, keys, say, t};
 use crate::app::route::Route;
 use crate::app::share::{self, Export, Format};
 use crate::app::{link, notice, progress};
 use crate::platform::browser;
+use crate::tools::Logs;
 use crate::widgets::menu::{Menu, MenuItem, MenuMore};
 use crate::widgets::panel::Dialog;
 

@@ -4,20 +4,15 @@ use yew::prelude::*;
 
 use super::Callbacks;
 use crate::app::document::{DocumentAction, Stopped};
-use crate::app::logs::{self, Logs};
 use crate::app::messages::{Key, keys, t};
 use crate::app::route::{GUARANTEES, Navigation, View};
 use crate::app::state::State;
 use crate::platform::dom;
+use crate::tools::{
+    DiagnoseView, LOGS_OPTION, LearnView, LogReport, Logs, PairView, PlanView, PresentBuiltIn,
+    PresentGuarantees, PresentReview, Presenter, VerifyView, chosen_design,
+};
 use crate::views::cluster::ClusterView;
-use crate::views::cluster::design::PresentReview;
-use crate::views::diagnose::DiagnoseView;
-use crate::views::diagnose::logs::LogReport;
-use crate::views::diagnose::pair::PairView;
-use crate::views::learn::LearnView;
-use crate::views::plan::PlanView;
-use crate::views::present::{PresentBuiltIn, Presenter};
-use crate::views::verify::{PresentGuarantees, VerifyView, chosen_design};
 use crate::widgets::fields::OpenInput;
 
 /// The view that the route names. The key resets a view's own state when another document opens.
@@ -49,7 +44,7 @@ pub fn current(state: &State, callbacks: &Callbacks) -> Html {
         },
     };
     // Logs are not stored. The snapshot behind them may be older, so its diagnosis never takes their place.
-    let copy = document.copy().filter(|_| !options.has(logs::OPTION));
+    let copy = document.copy().filter(|_| !options.has(LOGS_OPTION));
     match route.view {
         View::Cluster => cluster,
         View::Plan if document.stopped().is_some() && !is_real => cluster,

@@ -5,11 +5,11 @@ use std::cell::RefCell;
 use gloo::timers::callback::Timeout;
 
 use super::{DocumentKey, Loaded};
-use crate::app::copy::OpenedCopy;
 use crate::app::drafts::{self, Drafts};
 use crate::app::messages::{keys, t};
 use crate::app::notice;
 use crate::app::state::State;
+use crate::tools::OpenedCopy;
 
 #[derive(Default)]
 struct Autosave {

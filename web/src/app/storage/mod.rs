@@ -13,12 +13,13 @@ use serde::{Deserialize, Serialize};
 pub use self::entries::Entry;
 use crate::app::document::{Document, DocumentAction};
 use crate::app::drafts::Drafts;
+use crate::app::file_list;
 use crate::app::history::Source;
 use crate::app::messages::{keys, say, t};
 use crate::app::progress::{Task, TaskResult};
 use crate::app::record::{self, Restored, VolumeFiles};
 use crate::app::route::{Navigation, Route, View};
-use crate::app::{Open, examples, file_list, is_embedded, link};
+use crate::app::{Open, examples, is_embedded, link};
 use crate::platform::database;
 
 /// Names an opened document across edits and reloads.

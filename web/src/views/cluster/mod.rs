@@ -1,7 +1,6 @@
 //! The Cluster view: which broker coordinates each group, why, and what an action changes.
 
 mod compare_menu;
-pub mod design;
 pub mod drawer;
 pub mod editors;
 mod filter;
@@ -16,12 +15,11 @@ mod stage;
 pub mod state;
 mod story;
 mod toolbar;
-mod version;
+pub mod version;
 
 use orrery_session::Contrast;
 use yew::prelude::*;
 
-use self::design::{DesignView, demonstration};
 use self::drawer::Drawer;
 use self::filter::Filter;
 use self::hooks::{
@@ -40,7 +38,7 @@ use crate::app::Open;
 use crate::app::document::{Document, DocumentAction};
 use crate::app::route::{Navigation, Options};
 use crate::platform::dom;
-use crate::views::diagnose::Marked;
+use crate::tools::{DesignView, Marked, demonstration};
 use crate::widgets::same::Same;
 
 pub use self::stage::complete;

@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use orrery_analysis::volume::Severity;
 use orrery_model::base::json::Pos;
 use orrery_session::view::inspect::{self, FileStatus};
 use orrery_session::{ActionKind, AssignmentCheck, Edit, UnknownBroker};
@@ -16,6 +15,7 @@ use super::{EditorProps, Submitter, use_submitter};
 use crate::app::messages::{keys, say, t, tell};
 use crate::app::route::Selection;
 use crate::platform::dom;
+use crate::tools::Severity;
 use crate::views::cluster::inspector::remainder;
 use crate::widgets::menu::{Menu, MenuItem};
 use crate::widgets::same::{Same, SameArc};

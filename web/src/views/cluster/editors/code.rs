@@ -4,7 +4,6 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use gloo::timers::callback::Timeout;
-use orrery_analysis::volume::Severity;
 use orrery_model::base::json::Pos;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::spawn_local;
@@ -13,6 +12,7 @@ use yew::prelude::*;
 
 use super::draft::Note;
 use crate::app::messages::{keys, t};
+use crate::tools::Severity;
 use crate::widgets::same::Same;
 
 /// A longer text is reported after a pause in typing, and not at every key.

@@ -2,8 +2,6 @@
 
 use std::rc::Rc;
 
-use orrery_analysis::volume;
-use orrery_analysis::volume::Severity;
 use orrery_model::base::json::{JsonError, Pos};
 use orrery_model::kaas::cluster::ASSIGNMENT;
 use orrery_model::protocol::rules::Rules;
@@ -14,6 +12,7 @@ use yew::prelude::*;
 use crate::app::document::Document;
 use crate::app::drafts::{self, Draft};
 use crate::app::messages::tell;
+use crate::tools::{Severity, lint};
 use crate::widgets::same::{Same, SameArc};
 
 /// The most notes that are marked in the text.
@@ -87,7 +86,7 @@ impl AssignmentText {
 }
 
 fn notes(text: &str, design: Rules) -> Vec<Note> {
-    match volume::lint(text, &design) {
+    match lint(text, &design) {
         Ok(mut findings) => {
             findings.sort_by_key(|finding| {
                 (finding.kind.severity != Severity::Error, finding.kind.severity == Severity::Info)

@@ -59,11 +59,7 @@ pub fn EditorPanel(props: &EditorProps) -> Html {
 }
 
 /// Inside `body`, the document's primary run is kaas.
-pub(super) fn kaas_only(
-    document: &Document,
-    on_action: &Callback<DocumentAction>,
-    body: Html,
-) -> Html {
+pub fn kaas_only(document: &Document, on_action: &Callback<DocumentAction>, body: Html) -> Html {
     if document.run(Flavor::Kaas).is_some() {
         return body;
     }

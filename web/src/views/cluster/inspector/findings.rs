@@ -2,12 +2,11 @@
 
 use std::sync::Arc;
 
-use orrery_analysis::volume::{Problem, Severity};
 use yew::prelude::*;
 
 use super::remainder;
 use crate::app::messages::{keys, t, tell};
-use crate::app::volume::OpenedVolume;
+use crate::tools::{OpenedVolume, Problem, Severity};
 use crate::widgets::answer;
 use crate::widgets::fold::Fold;
 use crate::widgets::same::Same;

@@ -14,8 +14,8 @@ use crate::app::examples::Example;
 use crate::app::messages::{keys, locale, say, t};
 use crate::app::route::Navigation;
 use crate::platform::{browser, dom};
+use crate::tools::{LossLink, erasure_link};
 use crate::views::cluster::selection::SelectionChange;
-use crate::widgets::loss::{LossLink, erasure_link};
 use crate::widgets::same::Same;
 use crate::widgets::ticket::use_markdown;
 

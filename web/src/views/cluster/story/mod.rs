@@ -14,11 +14,11 @@ use std::sync::Arc;
 use orrery_figure::cluster::ClusterState;
 use orrery_measure::answer::Diagnosed;
 use orrery_model::kaas::cluster::Loss;
-use orrery_review::exposed_names;
 use orrery_session as session;
 use orrery_session::{Edit, Session};
-use orrery_verify::offsets::Names;
 use yew::prelude::*;
+
+use crate::tools::{Names, exposed_names};
 
 pub use self::controls::Controls;
 use self::headline::Headline;

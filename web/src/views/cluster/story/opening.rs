@@ -1,6 +1,5 @@
 //! The column before there is an answer: the question, and what to try.
 
-use orrery_content::TOUR;
 use orrery_session::{Edit, Run, Systems};
 use yew::prelude::*;
 
@@ -11,8 +10,8 @@ use crate::app::examples::Example;
 use crate::app::messages::{Key, keys, say, t};
 use crate::app::route::{Navigation, View};
 use crate::platform::dom;
+use crate::tools::{TOUR, Verdict};
 use crate::views::cluster::state::{Editor, Setting};
-use crate::views::diagnose::Verdict;
 
 /// The heading with its text, and what stands below them. `None` if the answer takes their place.
 pub(super) fn of(props: &HeadlineProps) -> Option<(Html, Html)> {
