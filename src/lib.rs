@@ -24,26 +24,14 @@
 //! | find the cause of an incident in logs | [`diagnose`] |
 //! | run a cluster of either system, with or without consumers | [`Simulation`], and [`History`] to undo and branch |
 //!
+//! All but the last row need the feature `tools`, which is on by default.
+//!
 //! Each result serializes to the JSON of the command. The crate has no clock, randomness or I/O. docs/RUST.md says what is promised.
 #![warn(missing_docs)]
 
+#[cfg(feature = "tools")]
 pub mod messages;
 
-pub use orrery_analysis::ignore::Ignore;
-pub use orrery_analysis::judge::Gate;
-pub use orrery_analysis::plan::{Limit, Metric, PlanOptions as PlanAssumptions};
-pub use orrery_analysis::problem::Finding;
-pub use orrery_analysis::registry::Severity;
-pub use orrery_analysis::tables::{Trend, TrendConditions as DiffConditions};
-pub use orrery_analysis::verdict::{Conditions as AnalyzeConditions, Status};
-pub use orrery_diagnose::Inputs as DiagnosisInputs;
-pub use orrery_diagnose::incident::Cause;
-pub use orrery_input::volume::File;
-pub use orrery_measure::answer::GateStatus;
-pub use orrery_measure::answer::Tone;
-pub use orrery_measure::plan::{
-    Active, AllKeyword, BrokerSelection, Change, Consumers, ShutdownMode,
-};
 pub use orrery_model::base::hash::{fnv1a_32, java_hash_code};
 pub use orrery_model::base::list::List;
 pub use orrery_model::base::messages::{Locale, Message};
@@ -54,14 +42,30 @@ pub use orrery_model::kaas::routing::partition_for;
 pub use orrery_model::protocol::rules::Rules;
 pub use orrery_model::protocol::version::Version;
 pub use orrery_model::sim::{History, Simulation};
-pub use orrery_results::analyze::{AnalyzeOptions, KaasReport, KafkaReport, Report, analyze};
-pub use orrery_results::diagnose::{DiagnoseOptions, Diagnosis, DiagnosisReport, diagnose};
-pub use orrery_results::diff::{Diff, DiffOptions, KaasDiff, KafkaDiff, diff};
-pub use orrery_results::explain::{
-    ExplainOptions, Explanation, KaasExplanation, KafkaExplanation, explain,
+#[cfg(feature = "tools")]
+pub use {
+    orrery_analysis::ignore::Ignore,
+    orrery_analysis::judge::Gate,
+    orrery_analysis::plan::{Limit, Metric, PlanOptions as PlanAssumptions},
+    orrery_analysis::problem::Finding,
+    orrery_analysis::registry::Severity,
+    orrery_analysis::tables::{Trend, TrendConditions as DiffConditions},
+    orrery_analysis::verdict::{Conditions as AnalyzeConditions, Status},
+    orrery_diagnose::Inputs as DiagnosisInputs,
+    orrery_diagnose::incident::Cause,
+    orrery_input::volume::File,
+    orrery_measure::answer::GateStatus,
+    orrery_measure::answer::Tone,
+    orrery_measure::plan::{Active, AllKeyword, BrokerSelection, Change, Consumers, ShutdownMode},
+    orrery_results::analyze::{AnalyzeOptions, KaasReport, KafkaReport, Report, analyze},
+    orrery_results::diagnose::{DiagnoseOptions, Diagnosis, DiagnosisReport, diagnose},
+    orrery_results::diff::{Diff, DiffOptions, KaasDiff, KafkaDiff, diff},
+    orrery_results::explain::{
+        ExplainOptions, Explanation, KaasExplanation, KafkaExplanation, explain,
+    },
+    orrery_results::plan::{Changes, KaasPlan, KafkaPlan, Plan, PlanOptions, plan},
+    orrery_results::{Answer, Error, Snapshot},
 };
-pub use orrery_results::plan::{Changes, KaasPlan, KafkaPlan, Plan, PlanOptions, plan};
-pub use orrery_results::{Answer, Error, Snapshot};
 
 /// What a [`Simulation`] of kaas starts from, and what it can be told to do.
 pub mod command {

@@ -29,6 +29,10 @@ test("a crate and its tests use only their own layer and those below", () => {
   }
 });
 
+test("the library without its default feature compiles only the model", () => {
+  assert.deepEqual([...used("route", "normal")], ["orrery-model"]);
+});
+
 test("the shell and the Cluster view reach the tools only through web/src/tools/mod.rs", () => {
   const path = new RegExp(`\\b(orrery|tools::[a-z_]+|${crates("tools").join("|").replaceAll("-", "_")})::`);
   assert.match(readFileSync("web/src/tools/mod.rs", "utf8"), path);
@@ -46,7 +50,7 @@ test("each crate of the core has one binary of integration tests", () => {
   const tested = packages.filter(({ dependencies }) => dependencies.some(({ name }) => name === "orrery-testing"));
   const core = tested.filter(({ name }) => name !== "orrery-web");
   assert.equal(core.length, trackedFiles(":(glob)src/*/*/tests/main.rs").length + 1);
-  assert.deepEqual(defaults.sort(), core.map(({ id }) => id).sort());
+  assert.deepEqual([...new Set(core.map(({ id }) => id)).difference(new Set(defaults))], []);
   for (const { name, targets } of core) {
     const tests = targets.filter(({ kind }) => kind.includes("test")).map((target) => target.name);
     assert.deepEqual(tests, ["integration"], name);
