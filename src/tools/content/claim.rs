@@ -36,7 +36,8 @@ pub struct Document {
 }
 
 /// A checkable statement. Serializes as `Claim` of the npm package.
-#[derive(Clone, Debug, PartialEq, Serialize, ts_rs::TS)]
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Claim {
     /// A kebab-case id, unique across documents.
     pub id: String,
@@ -55,7 +56,8 @@ pub struct Claim {
 }
 
 /// Identifies a sentence of a document without quoting it.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(deny_unknown_fields)]
 pub struct SentenceRef {
     /// The paragraph number, counting non-empty lines from 1.
@@ -66,9 +68,9 @@ pub struct SentenceRef {
 }
 
 /// Whether a claim is true.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, ts_rs::TS)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "ClaimVerdict"))]
 #[serde(rename_all = "kebab-case")]
-#[ts(rename = "ClaimVerdict")]
 pub enum Verdict {
     /// All evidence supports the claim.
     Holds,

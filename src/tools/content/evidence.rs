@@ -8,10 +8,10 @@ use orrery_scenario::{self as scenario, Outcome};
 use orrery_verify::explore::{Bounds, Explorer};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
-use ts_rs::TS;
 
 /// One item of evidence.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Evidence {
     /// Whether it supports or opposes the claim.
     #[serde(default)]
@@ -22,9 +22,9 @@ pub struct Evidence {
 }
 
 /// A computation with its expected result.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "EvidenceCheck"))]
 #[serde(untagged, try_from = "CheckFields")]
-#[ts(rename = "EvidenceCheck")]
 pub enum Check {
     /// All expectations of a scenario are met.
     Scenario {
@@ -38,13 +38,14 @@ pub enum Check {
 }
 
 /// A search of all event orders in a cluster with three brokers and two groups.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct InvariantCheck {
     /// The id of the invariant.
     pub invariant: String,
     /// The rule variants that differ from the default, as in a scenario's `rules`.
     #[serde(default, skip_serializing_if = "Map::is_empty")]
-    #[ts(type = "DesignRules")]
+    #[cfg_attr(feature = "typescript", ts(type = "DesignRules"))]
     pub rules: Map<String, Value>,
     /// The search depth and the expected result.
     #[serde(flatten)]
@@ -52,7 +53,8 @@ pub struct InvariantCheck {
 }
 
 /// The result of a search up to a depth.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, TS)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 pub enum SearchOutcome {
     /// No sequence of up to this many events violates the invariant.
@@ -62,7 +64,8 @@ pub enum SearchOutcome {
 }
 
 /// A comparison of hash placement before and after a change of brokers.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct MovementCheck {
     /// The number of groups, named `group-0`, `group-1` and so on.
     pub groups: u32,
@@ -75,8 +78,8 @@ pub struct MovementCheck {
 }
 
 /// The brokers of a cluster.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
-#[ts(rename = "EvidenceBrokers")]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "EvidenceBrokers"))]
 pub struct BrokerSet {
     /// The ids of all brokers, including dead ones.
     pub brokers: Vec<String>,

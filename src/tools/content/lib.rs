@@ -36,7 +36,8 @@ pub use runbook::{RunbookEntry, RunbookMatches, Scope, runbook, search_runbook};
 pub use scenarios::bundled_scenario;
 
 /// A text in every supported locale.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ts_rs::TS)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(deny_unknown_fields)]
 pub struct Translated {
     /// English.

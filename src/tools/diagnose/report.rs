@@ -48,9 +48,9 @@ pub struct Report<D = Diagnosis> {
 }
 
 /// The overall result.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "DiagnosisStatus"))]
 #[serde(rename_all = "lowercase")]
-#[ts(rename = "DiagnosisStatus")]
 pub enum Status {
     /// At least one cause was found.
     Diagnosed,
@@ -92,9 +92,8 @@ pub struct Diagnosis {
 }
 
 /// How well the evidence supports a cause, best first.
-#[derive(
-    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, IntoStaticStr, ts_rs::TS,
-)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, IntoStaticStr)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 #[strum(serialize_all = "lowercase")]
 pub enum Confidence {
@@ -115,8 +114,8 @@ impl Confidence {
 }
 
 /// A place in an input.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
-#[ts(rename = "LogLine")]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "LogLine"))]
 pub struct Line {
     /// The input's name.
     pub file: String,
@@ -134,9 +133,9 @@ pub struct Line {
 }
 
 /// A statement about similar lines.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "LogRemark"))]
 #[serde(rename_all = "camelCase")]
-#[ts(rename = "LogRemark")]
 pub struct Remark {
     /// `None` if the lines name no group.
     pub group_id: Option<String>,
@@ -158,7 +157,8 @@ pub struct Remark {
 localize_fields!(Remark: text);
 
 /// An event with its immediate repeats.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct TimelineEntry {
     /// `None` if the line names no group.
@@ -186,9 +186,8 @@ pub struct TimelineEntry {
 }
 
 /// An event's part in an incident, most important first.
-#[derive(
-    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, IntoStaticStr, ts_rs::TS,
-)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, IntoStaticStr)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 #[strum(serialize_all = "lowercase")]
 pub enum Role {
@@ -213,7 +212,8 @@ impl Role {
 }
 
 /// What was read of one input.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct FileSummary {
     /// The input's name.
@@ -236,7 +236,8 @@ pub struct FileSummary {
 localize_fields!(FileSummary: problem);
 
 /// What an input contains.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 pub enum FileKind {
     /// Known log messages.

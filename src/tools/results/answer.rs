@@ -9,10 +9,10 @@ use orrery_model::base::doc::Doc;
 use orrery_model::base::markdown;
 use orrery_model::base::messages::{Locale, Message};
 use serde::Serialize;
-use ts_rs::TS;
 
 /// What a result means, in the words of the command and the page. Sentences may be reworded, so decide by the other fields.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct Answer {
     pub tone: Tone,
@@ -26,7 +26,7 @@ pub struct Answer {
     /// Every kind of harm in a real cluster or a plan, by urgency and then in the order of repair. A simulation has only `costs`.
     pub harms: Vec<Harm>,
     /// The side of a comparison on which consumers fare worse; null if the result is no comparison. `diff` asks only whether `after` is worse.
-    #[ts(type = "Side | \"neither\" | \"unknown\" | null")]
+    #[cfg_attr(feature = "typescript", ts(type = "Side | \"neither\" | \"unknown\" | null"))]
     pub worse: Option<Worse>,
     pub costs: Costs,
     /// What to do, in order.
@@ -52,7 +52,8 @@ impl fmt::Debug for Document {
 }
 
 /// One kind of harm.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct Harm {
     /// The codes of its problems, or its cause in a log. Later versions add names.
@@ -69,7 +70,8 @@ pub struct Harm {
 }
 
 /// One action, with what to know about it.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct AnswerStep {
     /// From 1. Null for a lone step or alternative.
@@ -93,7 +95,8 @@ pub struct AnswerStep {
 }
 
 /// The figures of an answer. Which rows there are depends on the result, and a missing one does not mean 0.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct Costs {
     /// Without columns, each row has one value.
@@ -106,28 +109,31 @@ pub struct Costs {
 }
 
 /// One side of a comparison.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct CostColumn {
-    #[ts(type = "Side | null")]
+    #[cfg_attr(feature = "typescript", ts(type = "Side | null"))]
     pub side: Option<Side>,
     pub label: String,
 }
 
 /// One figure, with a value for each column.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct Cost {
-    #[ts(type = "Metric")]
+    #[cfg_attr(feature = "typescript", ts(type = "Metric"))]
     pub metric: &'static str,
-    #[ts(type = "\"ms\" | \"partition-seconds\" | \"count\"")]
+    #[cfg_attr(feature = "typescript", ts(type = "\"ms\" | \"partition-seconds\" | \"count\""))]
     pub unit: &'static str,
     pub label: String,
     pub values: Vec<CostValue>,
 }
 
 /// A number or a range.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct CostValue {
     /// The number, or the low end of a range. Null if it is not known, which does not mean 0.

@@ -8,7 +8,6 @@ use orrery_diagnose::{
 use orrery_model::base::messages::{Locale, Message};
 use serde::Serialize;
 use serde_json::Value;
-use ts_rs::TS;
 
 use crate::Answer;
 
@@ -22,7 +21,8 @@ pub struct DiagnoseOptions {
 }
 
 /// What logs, settings and snapshots show.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct DiagnosisReport {
     pub answer: Answer,
@@ -49,7 +49,8 @@ pub struct DiagnosisReport {
 }
 
 /// One cause in one group.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct Diagnosis {
     pub answer: Answer,
@@ -66,13 +67,14 @@ pub struct Diagnosis {
     pub evidence: Vec<Line>,
     pub consequences: Vec<Line>,
     /// A scenario with the same symptom, for `runScenario`. If it is null, the last note of the answer says why.
-    #[ts(type = "object | null")]
+    #[cfg_attr(feature = "typescript", ts(type = "object | null"))]
     pub scenario: Option<Value>,
     pub replay: Option<Replay>,
 }
 
 /// The simulation of a diagnosed incident.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct Replay {
     pub answer: Answer,

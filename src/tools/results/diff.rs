@@ -27,7 +27,6 @@ use orrery_model::base::time::WallTime;
 use orrery_model::kaas::movement::{Move, MoveReport};
 use orrery_scenario::Flavor;
 use serde::Serialize;
-use ts_rs::TS;
 
 use crate::analyze::ignored;
 use crate::layout::diff::Details;
@@ -73,7 +72,8 @@ impl Default for DiffOptions {
 }
 
 /// The comparison of snapshots of either system.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(untagged)]
 pub enum Diff {
     Kaas(Box<KaasDiff>),
@@ -81,7 +81,8 @@ pub enum Diff {
 }
 
 /// What the comparisons of both systems have. It describes the two snapshots of `pair`.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct Comparison {
     pub answer: Answer,
@@ -94,18 +95,18 @@ pub struct Comparison {
     /// What is new, but stops nothing. Null likewise.
     pub changes: Option<Vec<ProblemReport>>,
     /// Offsets that the second snapshot no longer has, also because their group or topic was deleted.
-    #[ts(as = "Vec<OffsetChange>")]
+    #[cfg_attr(feature = "typescript", ts(as = "Vec<OffsetChange>"))]
     pub lost_offsets: List<OffsetChange>,
     /// Offsets that are lower in the second snapshot.
-    #[ts(as = "Vec<OffsetChange>")]
+    #[cfg_attr(feature = "typescript", ts(as = "Vec<OffsetChange>"))]
     pub reset_offsets: List<OffsetChange>,
     /// Groups whose offsets a snapshot lacks. They may have lost some too, so test `gate` and not only the lists.
     pub groups_not_compared: Vec<Arc<str>>,
     /// Groups that only the first snapshot has.
-    #[ts(as = "Vec<String>")]
+    #[cfg_attr(feature = "typescript", ts(as = "Vec<String>"))]
     pub only_before: List<String>,
     /// Groups that only the second snapshot has.
-    #[ts(as = "Vec<String>")]
+    #[cfg_attr(feature = "typescript", ts(as = "Vec<String>"))]
     pub only_after: List<String>,
     /// Of the two snapshots of `pair`. In a series, `moved` can have more moves.
     pub totals: DiffTotals,
@@ -115,45 +116,48 @@ pub struct Comparison {
     pub reversed: bool,
     /// Present with the option `restore`.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
+    #[cfg_attr(feature = "typescript", ts(optional))]
     pub restore: Option<Restore>,
     /// Present with the option `ignore`.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
+    #[cfg_attr(feature = "typescript", ts(optional))]
     pub ignored: Option<Vec<Ignored>>,
 }
 
 /// The comparison of volumes.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct KaasDiff {
-    #[ts(type = "\"kaas\"")]
+    #[cfg_attr(feature = "typescript", ts(type = "\"kaas\""))]
     system: Flavor,
     #[serde(flatten)]
     pub comparison: Comparison,
     /// Every move between neighbouring snapshots, in their order and then by group.
-    #[ts(as = "Vec<KaasMove>")]
+    #[cfg_attr(feature = "typescript", ts(as = "Vec<KaasMove>"))]
     pub moved: List<KaasMove>,
 }
 
 /// The comparison of Apache Kafka's tables.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct KafkaDiff {
-    #[ts(type = "\"kafka\"")]
+    #[cfg_attr(feature = "typescript", ts(type = "\"kafka\""))]
     system: Flavor,
     #[serde(flatten)]
     pub comparison: Comparison,
     /// Every move between neighbouring snapshots that both show the coordinator, in their order and then by group.
-    #[ts(as = "Vec<SeenMove>")]
+    #[cfg_attr(feature = "typescript", ts(as = "Vec<SeenMove>"))]
     pub moved: List<SeenMove>,
     /// Worst trend and largest lag first.
-    #[ts(as = "Vec<GroupTrend>")]
+    #[cfg_attr(feature = "typescript", ts(as = "Vec<GroupTrend>"))]
     pub groups: List<GroupTrend>,
 }
 
 /// A move, and when it was first seen.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct SeenMove {
     #[serde(flatten)]
@@ -165,21 +169,23 @@ pub struct SeenMove {
 }
 
 /// A move in kaas, with the assignment of the snapshot that shows it. An earlier version since the last snapshot may have caused it.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct KaasMove {
     #[serde(flatten)]
     pub seen: SeenMove,
     /// A decimal string beyond 2^53. Null if brokers reject the assignment.
     #[serde(serialize_with = "json::safe_or_null")]
-    #[ts(type = "number | string | null")]
+    #[cfg_attr(feature = "typescript", ts(type = "number | string | null"))]
     pub assignment_version: Option<i64>,
     /// When the controller wrote it, in RFC 3339.
     pub generated_at: Option<String>,
 }
 
 /// What restores the groups with lost or lower offsets.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct Restore {
     /// A CSV for `--from-file` with all of each group's offsets from before the loss, and then `restore.sh`, which has no group.

@@ -6,12 +6,12 @@ use orrery_model::base::messages::{Locale, Localize, Message};
 use orrery_scenario::Flavor;
 use serde::Serialize;
 use serde_json::Value;
-use ts_rs::TS;
 
 use crate::Answer;
 
 /// What every drill has.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct DrillQuestion {
     pub seed: u32,
@@ -26,7 +26,8 @@ pub struct DrillQuestion {
 }
 
 /// A cause or a fix to choose.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct DrillChoice {
     pub id: &'static str,
@@ -34,7 +35,8 @@ pub struct DrillChoice {
 }
 
 /// A simulated incident.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct Drill {
     #[serde(flatten)]
@@ -46,7 +48,8 @@ pub struct Drill {
 }
 
 /// What happened, and what to do about it.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct DrillSolution {
     pub cause: Cause,
@@ -54,15 +57,16 @@ pub struct DrillSolution {
     pub advice: Vec<String>,
     /// Says that no fix brings the skipped records back. Null if none were skipped.
     pub unrecovered: Option<String>,
-    #[ts(type = "object")]
+    #[cfg_attr(feature = "typescript", ts(type = "object"))]
     pub scenario: Value,
 }
 
 /// An incident that real kaas has had.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct KaasDrill {
-    #[ts(type = "\"kaas\"")]
+    #[cfg_attr(feature = "typescript", ts(type = "\"kaas\""))]
     flavor: Flavor,
     #[serde(flatten)]
     pub question: DrillQuestion,
@@ -75,7 +79,8 @@ pub struct KaasDrill {
 }
 
 /// What the chosen actions have done.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct KaasDrillOutcome {
     /// Whether the group commits, no record stays skipped, and the controller stays.
@@ -85,12 +90,13 @@ pub struct KaasDrillOutcome {
     pub remarks: Vec<String>,
     pub skipped: u64,
     pub repeated: u64,
-    #[ts(type = "object")]
+    #[cfg_attr(feature = "typescript", ts(type = "object"))]
     pub scenario: Value,
 }
 
 /// What the product answers about the evidence, with its steps.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct KaasDrillSolution {
     pub cause: &'static str,

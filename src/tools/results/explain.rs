@@ -4,7 +4,7 @@ use std::num::NonZeroU32;
 
 use orrery_analysis::evidence::version;
 use orrery_analysis::guard::Contents;
-use orrery_analysis::problem::{Finding, Problem};
+use orrery_analysis::problem::Problem;
 use orrery_analysis::registry::Severity;
 use orrery_analysis::tables as kafka;
 use orrery_analysis::volume::notes;
@@ -22,7 +22,6 @@ use orrery_model::kaas::routing::partition_for;
 use orrery_model::protocol::rules::Rules;
 use orrery_scenario::Flavor;
 use serde::Serialize;
-use ts_rs::TS;
 
 use crate::layout::{self, findings};
 use crate::snapshot::accepted;
@@ -48,7 +47,8 @@ pub struct ExplainOptions {
 }
 
 /// The coordinator of a group in either system.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(untagged)]
 pub enum Explanation {
     Kaas(Box<KaasExplanation>),
@@ -56,10 +56,11 @@ pub enum Explanation {
 }
 
 /// The coordinator of a group in kaas.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct KaasExplanation {
-    #[ts(type = "\"kaas\"")]
+    #[cfg_attr(feature = "typescript", ts(type = "\"kaas\""))]
     system: Flavor,
     pub answer: Answer,
     #[serde(flatten)]
@@ -67,15 +68,16 @@ pub struct KaasExplanation {
     /// The FNV-1a hash of the id. Null with `redact`, because it would confirm a guessed id.
     pub hash: Option<u32>,
     /// The findings that affect the group, worst first.
-    #[ts(as = "Vec<Finding>")]
+    #[cfg_attr(feature = "typescript", ts(as = "Vec<orrery_analysis::problem::Finding>"))]
     pub findings: Vec<Problem>,
 }
 
 /// The coordinator of a group in Apache Kafka.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct KafkaExplanation {
-    #[ts(type = "\"kafka\"")]
+    #[cfg_attr(feature = "typescript", ts(type = "\"kafka\""))]
     system: Flavor,
     pub answer: Answer,
     #[serde(flatten)]

@@ -18,10 +18,9 @@ use orrery_measure::plan::Change;
 use orrery_measure::plan::impact::Impact;
 use orrery_model::base::json;
 use orrery_model::base::messages::Locale;
-use orrery_model::kaas::movement::{Move, MoveReport};
+use orrery_model::kaas::movement::Move;
 use orrery_scenario::Flavor;
 use serde::Serialize;
-use ts_rs::TS;
 
 use crate::analyze::ignored;
 use crate::snapshot::accepted;
@@ -67,7 +66,8 @@ impl FromIterator<Change> for Changes {
 }
 
 /// The plan for a cluster of either system.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(untagged)]
 pub enum Plan {
     Kaas(Box<KaasPlan>),
@@ -75,7 +75,8 @@ pub enum Plan {
 }
 
 /// What the plans for both systems have.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct Forecast {
     pub answer: Answer,
@@ -85,12 +86,12 @@ pub struct Forecast {
     pub verdict: Verdict,
     /// Present with the option `ignore`.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
+    #[cfg_attr(feature = "typescript", ts(optional))]
     pub ignored: Option<Vec<Ignored>>,
     /// The number of groups.
     pub groups: u32,
     /// The groups that end on another broker.
-    #[ts(as = "Vec<MoveReport>")]
+    #[cfg_attr(feature = "typescript", ts(as = "Vec<orrery_model::kaas::movement::MoveReport>"))]
     pub moved: Vec<Move>,
     /// The moves of all steps together. A group that leaves and returns counts twice.
     pub moves: u32,
@@ -103,10 +104,11 @@ pub struct Forecast {
 }
 
 /// The plan for kaas.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct KaasPlan {
-    #[ts(type = "\"kaas\"")]
+    #[cfg_attr(feature = "typescript", ts(type = "\"kaas\""))]
     system: Flavor,
     #[serde(flatten)]
     pub forecast: Forecast,
@@ -118,10 +120,11 @@ pub struct KaasPlan {
 }
 
 /// The plan for Apache Kafka.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct KafkaPlan {
-    #[ts(type = "\"kafka\"")]
+    #[cfg_attr(feature = "typescript", ts(type = "\"kafka\""))]
     system: Flavor,
     #[serde(flatten)]
     pub forecast: Forecast,
@@ -129,11 +132,15 @@ pub struct KafkaPlan {
 }
 
 /// One step of a plan.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct PlanStep {
-    #[ts(
-        type = "\"plan-down\" | \"plan-drain\" | \"plan-back\" | \"plan-add\" | \"plan-remove\" | \"plan-rule\""
+    #[cfg_attr(
+        feature = "typescript",
+        ts(
+            type = "\"plan-down\" | \"plan-drain\" | \"plan-back\" | \"plan-add\" | \"plan-remove\" | \"plan-rule\""
+        )
     )]
     pub code: &'static str,
     /// What is done.
@@ -141,7 +148,7 @@ pub struct PlanStep {
     /// To which brokers. It is empty if a rule changes.
     pub brokers: Vec<String>,
     /// Sorted by the bytes of their ids.
-    #[ts(as = "Vec<MoveReport>")]
+    #[cfg_attr(feature = "typescript", ts(as = "Vec<orrery_model::kaas::movement::MoveReport>"))]
     pub moved: Vec<Move>,
     /// The groups without a working coordinator after it.
     pub unserved: u32,
@@ -152,19 +159,21 @@ pub struct PlanStep {
 }
 
 /// One step in kaas.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct KaasPlanStep {
     #[serde(flatten)]
     pub step: PlanStep,
     /// That of the assignment after it; a decimal string beyond 2^53.
     #[serde(serialize_with = "json::safe_or_null")]
-    #[ts(type = "number | string | null")]
+    #[cfg_attr(feature = "typescript", ts(type = "number | string | null"))]
     pub version: Option<i64>,
 }
 
 /// One step in Apache Kafka.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct KafkaPlanStep {
     #[serde(flatten)]
@@ -174,7 +183,8 @@ pub struct KafkaPlanStep {
 }
 
 /// The number of groups that a broker coordinates.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct Load {
     pub broker: Arc<str>,

@@ -14,18 +14,18 @@ use orrery_verify::explore::Verdict;
 use orrery_verify::offsets::situation::{Situation, Table};
 use orrery_verify::sequence::design_name;
 use serde::Serialize;
-use ts_rs::TS;
 
 use crate::Answer;
 
 /// A design beside kaas, on one cluster.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct DesignReview {
     pub answer: Answer,
     /// Present with the option `failOn`.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
+    #[cfg_attr(feature = "typescript", ts(optional))]
     pub gate: Option<Gate>,
     /// How the design differs from kaas.
     pub changes: Vec<DesignRuleChange>,
@@ -45,7 +45,8 @@ pub struct DesignReview {
 }
 
 /// A rule or timer, and its value.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct DesignRuleChange {
     pub rule: &'static str,
@@ -54,7 +55,8 @@ pub struct DesignRuleChange {
 }
 
 /// What got better or worse.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct DesignDifference {
     /// `offsets`, `guarantee`, `upgrade`, `extra-reads`, `refused-commits`, or the `measure` of an event's row.
@@ -69,7 +71,8 @@ pub struct DesignDifference {
 }
 
 /// Each row has a cell for each design.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct Situations {
     pub designs: Vec<SituationDesign>,
@@ -77,11 +80,12 @@ pub struct Situations {
 }
 
 /// kaas, a repair, or the chosen design.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct SituationDesign {
     pub name: String,
-    #[ts(type = "Record<string, string>")]
+    #[cfg_attr(feature = "typescript", ts(type = "Record<string, string>"))]
     pub rules: BTreeMap<&'static str, &'static str>,
     pub is_chosen: bool,
     /// How many failovers of real brokers with this design lost offsets, if it was tried.
@@ -89,7 +93,8 @@ pub struct SituationDesign {
 }
 
 /// One situation of a group.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct SituationRow {
     pub situation: &'static str,
@@ -98,18 +103,23 @@ pub struct SituationRow {
 }
 
 /// What happens to the stored offsets.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct SituationCell {
     /// With `dropped`, they are kept, and those of the transaction are never stored.
-    #[ts(type = "\"kept\" | \"dropped\" | \"erased\" | \"rewound\"")]
+    #[cfg_attr(
+        feature = "typescript",
+        ts(type = "\"kept\" | \"dropped\" | \"erased\" | \"rewound\"")
+    )]
     pub outcome: &'static str,
     /// It adds the condition of a loss.
     pub text: String,
 }
 
 /// What one event costs under kaas and under the design.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct DesignEvent {
     pub event: Event,
@@ -120,10 +130,11 @@ pub struct DesignEvent {
 }
 
 /// One cost of an event. Lower is better.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct DesignRow {
-    #[ts(type = "Metric")]
+    #[cfg_attr(feature = "typescript", ts(type = "Metric"))]
     pub measure: Metric,
     pub label: String,
     pub kaas: DesignValue,
@@ -134,7 +145,8 @@ pub struct DesignRow {
 }
 
 /// A count, or a time in milliseconds.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct DesignValue {
     pub number: Option<u64>,
@@ -144,7 +156,8 @@ pub struct DesignValue {
 }
 
 /// One guarantee under kaas and under the design.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct DesignGuarantee {
     /// Its id, as in `explore`.
@@ -158,7 +171,8 @@ pub struct DesignGuarantee {
 }
 
 /// Whether a design keeps a guarantee.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct DesignVerdict {
     /// Whether no searched order of events breaks it.
@@ -171,7 +185,8 @@ pub struct DesignVerdict {
 }
 
 /// The cluster's groups on which a broker with the old rules and one with the new disagree.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct DesignUpgrade {
     pub disputed_groups: u32,

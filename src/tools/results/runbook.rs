@@ -4,12 +4,12 @@ use orrery_content as content;
 use orrery_measure::answer::Target;
 use orrery_model::base::messages::Locale;
 use serde::Serialize;
-use ts_rs::TS;
 
 use crate::answer::{AnswerStep, steps};
 
 /// One cause, symptom or task. Its texts mark code with backticks.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct RunbookEntry {
     /// The id of a cause or an alert, or the name of a problem, a lesson or an error.

@@ -11,12 +11,12 @@ use orrery_scenario::summary::RunSummary;
 use orrery_scenario::value::ForJavaScript;
 use orrery_verify::explore::Report;
 use serde::Serialize;
-use ts_rs::TS;
 
 use crate::Answer;
 
 /// Where a key goes by the hash.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct Route {
     /// Null if no broker is alive.
@@ -32,7 +32,8 @@ pub struct Route {
 }
 
 /// A rolling deployment under each protocol.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct DeploymentComparison {
     pub answer: Answer,
@@ -48,27 +49,29 @@ impl DeploymentComparison {
 }
 
 /// A scenario's run.
-#[derive(Debug, Serialize, TS)]
+#[derive(Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct RunReport {
     #[serde(flatten)]
     pub summary: RunSummary,
     /// One event a line. The command adds it with `--trace`.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[ts(as = "Vec<String>")]
+    #[cfg_attr(feature = "typescript", ts(as = "Vec<String>"))]
     pub trace: Option<Vec<String>>,
     /// The library simulates it when it is first read.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[ts(as = "Answer")]
+    #[cfg_attr(feature = "typescript", ts(as = "Answer"))]
     pub answer: Option<Answer>,
     #[serde(flatten)]
     pub impact: Impact,
 }
 
 /// What the controller writes next.
-#[derive(Debug, Serialize, TS)]
+#[derive(Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Recompute {
     /// Its entries are sorted by group id, although kaas leaves their order open.
-    #[ts(type = "Assignment")]
+    #[cfg_attr(feature = "typescript", ts(type = "Assignment"))]
     pub assignment: ForJavaScript,
     /// The same as text, which is exact for numbers of any size.
     pub text: String,
@@ -78,7 +81,8 @@ pub struct Recompute {
 
 /// The impact on simulated consumers, from the start of the run. Records are counted only in a group all of whose consumers
 /// were started with the same `producedPerSecond`. Give them `recordsPerSecond` and `autoCommitIntervalMs` too.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct Impact {
     /// Null unless some coordinators are down and will not be replaced without a further step. The consumers of their groups then
@@ -89,7 +93,8 @@ pub struct Impact {
 }
 
 /// The groups that get no coordinator.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct NoFailover {
     pub groups: Vec<Arc<str>>,
@@ -98,7 +103,8 @@ pub struct NoFailover {
 }
 
 /// The guarantees about ownership, in every order of events.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct Explored {
     #[serde(flatten)]
@@ -116,7 +122,8 @@ pub struct Explored {
 }
 
 /// How changed rules compare with kaas.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct AgainstKaas {
     pub conclusion: String,

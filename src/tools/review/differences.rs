@@ -11,9 +11,9 @@ use crate::facts::{Facts, Verdicts};
 use crate::{Event, Metric, Trend};
 
 /// How a design stands beside kaas in one respect.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "DesignSide"))]
 #[serde(rename_all = "lowercase")]
-#[ts(rename = "DesignSide")]
 pub enum Side {
     Better,
     Worse,

@@ -22,12 +22,10 @@ use crate::keys;
 /// The note on the steps of an event that the user watches.
 const WATCHED: &str = "watched";
 
-#[derive(
-    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, strum::IntoStaticStr, ts_rs::TS,
-)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, strum::IntoStaticStr)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "DesignEventId"))]
 #[serde(rename_all = "kebab-case")]
 #[strum(serialize_all = "kebab-case")]
-#[ts(rename = "DesignEventId")]
 pub enum Event {
     /// The busiest broker is killed.
     Crash,

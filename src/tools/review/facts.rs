@@ -13,10 +13,10 @@ use crate::{Event, Metric, Outcome, Question, Review};
 const DEVIATIONS: u64 = 3;
 
 /// How a design compares with kaas.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, strum::IntoStaticStr, ts_rs::TS)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, strum::IntoStaticStr)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "DesignTrend"))]
 #[serde(rename_all = "lowercase")]
 #[strum(serialize_all = "lowercase")]
-#[ts(rename = "DesignTrend")]
 pub enum Trend {
     Better,
     Same,

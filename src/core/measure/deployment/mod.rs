@@ -106,8 +106,8 @@ impl Default for Deployment {
 }
 
 /// The result of [`compare`].
-#[derive(Clone, Debug, PartialEq, Serialize, ts_rs::TS)]
-#[ts(rename = "DeploymentOutcomes")]
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "DeploymentOutcomes"))]
 pub struct DeploymentComparison {
     /// Names the protocols with the least unconsumed time, of those under which the group recovers.
     /// Protocols whose ranges overlap are a tie, and a winner that depends on how batches vary is
@@ -136,7 +136,8 @@ pub struct DeploymentComparison {
 localize_fields!(DeploymentComparison: headline, warnings, assumptions);
 
 /// The time to take over a partition at which another protocol becomes the best.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct ProtocolTurn {
     /// The value of [`Deployment::assign_ms`], interpolated between runs at 0, 100 and 1,000 ms.
@@ -151,9 +152,9 @@ pub struct ProtocolTurn {
 ///
 /// The deployment runs with several phases of the consumers' timers. Except for the range, the
 /// fields describe the run with the median unconsumed time, or a run that did not recover.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "DeploymentOutcome"))]
 #[serde(rename_all = "camelCase")]
-#[ts(rename = "DeploymentOutcome")]
 pub struct Outcome {
     /// The protocol.
     pub protocol: RebalanceProtocol,

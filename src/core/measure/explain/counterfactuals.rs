@@ -14,7 +14,8 @@ use serde::Serialize;
 use crate::keys;
 
 /// A minimal set of changes that gives the group another coordinator.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct Counterfactual {
     /// The changes, all of them needed.
@@ -32,12 +33,10 @@ localize_fields!(Counterfactual: text);
 ///
 /// A health change takes effect through a recompute. The group counts as reported if it is pinned
 /// to a running broker.
-#[derive(
-    Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, strum::VariantNames, ts_rs::TS,
-)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, strum::VariantNames)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "CounterfactualChange"))]
 #[serde(tag = "kind", rename_all = "kebab-case")]
 #[strum(serialize_all = "kebab-case")]
-#[ts(rename = "CounterfactualChange")]
 pub enum Change {
     /// Sets a broker's health.
     Health {

@@ -16,9 +16,9 @@ pub use self::lookup::{BrokerChoice, Step, StepDetail};
 pub use self::trials::{Trial, TrialChange, trials};
 
 /// How the coordinator of one group is selected.
-#[derive(Clone, Debug, PartialEq, Serialize, ts_rs::TS)]
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "KaasLookup"))]
 #[serde(rename_all = "camelCase")]
-#[ts(rename = "KaasLookup")]
 pub struct Explanation {
     /// The group.
     pub group_id: String,
@@ -43,10 +43,13 @@ pub struct Explanation {
     pub preferred: Option<String>,
     /// Assignment version; serialized as a decimal string from 2^53.
     #[serde(serialize_with = "orrery_model::base::json::safe")]
-    #[ts(type = "number | string")]
+    #[cfg_attr(feature = "typescript", ts(type = "number | string"))]
     pub assignment_version: i64,
     /// The steps of the lookup, in order.
-    #[ts(type = "{ code: string; args: MessageArgs; text: string; rule: RuleId }[]")]
+    #[cfg_attr(
+        feature = "typescript",
+        ts(type = "{ code: string; args: MessageArgs; text: string; rule: RuleId }[]")
+    )]
     pub steps: Vec<Step>,
     /// Every minimal change that would give another coordinator, each verified by computing it.
     pub counterfactual: Vec<Counterfactual>,

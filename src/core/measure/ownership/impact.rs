@@ -13,7 +13,8 @@ use serde::Serialize;
 use super::{Ownership, RecordCounts};
 
 /// The impact on all simulated consumers so far.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct RunImpact {
     /// The virtual time up to which it is counted.
@@ -24,7 +25,8 @@ pub struct RunImpact {
     pub groups: Vec<GroupImpact>,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct GroupImpact {
     pub group_id: Arc<str>,
@@ -33,9 +35,9 @@ pub struct GroupImpact {
 }
 
 /// Records are counted only where they are [simulated](Ownership::workload), and the history is whole.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "ImpactTotals"))]
 #[serde(rename_all = "camelCase")]
-#[ts(rename = "ImpactTotals")]
 pub struct Harm {
     pub repeated_records: Option<u64>,
     pub skipped_records: Option<u64>,

@@ -16,9 +16,9 @@ use crate::answer::{Costs, Metric};
 use crate::keys;
 
 /// The estimated impact on the consumers of all affected groups.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "PlanBill"))]
 #[serde(rename_all = "camelCase")]
-#[ts(rename = "PlanBill")]
 pub struct Impact {
     /// Active groups that rejoin at a new coordinator.
     pub rebalances: u32,
@@ -36,7 +36,8 @@ pub struct Impact {
 }
 
 /// The number of responses with one error.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct ErrorCount {
     /// The Kafka error name, or `DISCONNECTED` for a lost connection.
     pub error: &'static str,

@@ -10,15 +10,15 @@ use super::{AssignedPartition, Assignor, Exception, Group, Partition, Why};
 use crate::base::cast::u32_of;
 
 /// One round of a group's rebalance.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "Assigned"))]
 #[serde(rename_all = "camelCase")]
-#[ts(rename = "Assigned")]
 pub struct Report {
     /// The assignor that ran.
-    #[ts(type = "Assignor")]
+    #[cfg_attr(feature = "typescript", ts(type = "Assignor"))]
     pub assignor: Assignor,
     /// The exception that Kafka throws for this input, in which case nothing is assigned.
-    #[ts(type = "AssignorException | null")]
+    #[cfg_attr(feature = "typescript", ts(type = "AssignorException | null"))]
     pub exception: Option<Exception>,
     /// Assignments in the order of [`Group::members`].
     pub members: Vec<MemberAssignment>,
@@ -29,7 +29,8 @@ pub struct Report {
 }
 
 /// The partitions assigned to one member.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct MemberAssignment {
     /// Member id.
@@ -45,7 +46,8 @@ pub struct MemberAssignment {
 }
 
 /// Partitions of a topic.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct TopicPartitions {
     /// Topic name.
     pub topic: Arc<str>,
@@ -54,8 +56,8 @@ pub struct TopicPartitions {
 }
 
 /// The previous and the new owner of one partition.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
-#[ts(rename = "AssignedPartition")]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "AssignedPartition"))]
 pub struct Row {
     /// Topic name.
     pub topic: Arc<str>,
@@ -66,13 +68,13 @@ pub struct Row {
     /// The previous owner. Among competing claims, the one with the latest generation.
     pub from: Option<Arc<str>>,
     /// Why the new owner was chosen.
-    #[ts(type = "AssignedWhy")]
+    #[cfg_attr(feature = "typescript", ts(type = "AssignedWhy"))]
     pub why: Why,
 }
 
 /// Partition counts of an assignment.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, ts_rs::TS)]
-#[ts(rename = "AssignedTotals")]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "AssignedTotals"))]
 pub struct Totals {
     /// All partitions.
     pub partitions: u32,
@@ -163,8 +165,8 @@ impl Report {
 }
 
 /// A partition that two assignors give to different members.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
-#[ts(rename = "AssignedDifference")]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "AssignedDifference"))]
 pub struct Difference {
     /// Topic name.
     pub topic: Arc<str>,

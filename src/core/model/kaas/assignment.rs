@@ -31,8 +31,8 @@ use crate::keys;
     strum::VariantNames,
     BorshSerialize,
     BorshDeserialize,
-    ts_rs::TS,
 )]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 #[strum(serialize_all = "lowercase")]
 pub enum Health {

@@ -59,7 +59,8 @@ pub struct Recompute {
 }
 
 /// The controller's decision on one group's entry.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, BorshSerialize, BorshDeserialize, ts_rs::TS)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, BorshSerialize, BorshDeserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct Decision {
     /// The group id.
@@ -78,7 +79,7 @@ pub struct Decision {
     /// entry.
     pub health: Option<Health>,
     /// The rule that decided.
-    #[ts(type = "RuleId")]
+    #[cfg_attr(feature = "typescript", ts(type = "RuleId"))]
     pub rule: RuleId,
 }
 
@@ -93,10 +94,9 @@ pub struct Decision {
     strum::VariantNames,
     BorshSerialize,
     BorshDeserialize,
-    ts_rs::TS,
 )]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "Verdict"))]
 #[serde(rename_all = "kebab-case")]
-#[ts(rename = "Verdict")]
 pub enum DecisionKind {
     /// Created with epoch 1, because the group is reported and had no entry.
     Minted,

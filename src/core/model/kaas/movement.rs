@@ -59,9 +59,9 @@ pub fn moves<'a>(
 }
 
 /// A group whose coordinator has changed.
-#[derive(Clone, Debug, Serialize, ts_rs::TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "Move"))]
 #[serde(rename_all = "camelCase")]
-#[ts(rename = "Move")]
 pub struct MoveReport {
     pub group_id: Arc<str>,
     /// Null if it had no coordinator.
@@ -71,10 +71,10 @@ pub struct MoveReport {
     /// The stable code of the reason.
     pub code: &'static str,
     /// The values that `reason` names.
-    #[ts(type = "MessageArgs")]
+    #[cfg_attr(feature = "typescript", ts(type = "MessageArgs"))]
     pub args: Message,
     pub reason: String,
-    #[ts(type = "RuleId")]
+    #[cfg_attr(feature = "typescript", ts(type = "RuleId"))]
     pub rule: RuleId,
 }
 

@@ -21,7 +21,8 @@ use crate::protocol::design::Placement;
 use crate::protocol::rules::{OwnershipCheck, Rules};
 
 /// How the coordinator was determined.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::VariantNames, Serialize, ts_rs::TS)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::VariantNames, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 pub enum Tier {
     /// Pinned by an entry in `consumerGroups`.

@@ -6,7 +6,6 @@ use std::sync::Arc;
 
 use borsh::{BorshDeserialize, BorshSerialize};
 use serde::{Serialize, Serializer};
-use ts_rs::TS;
 
 use crate::base::messages::Arg;
 use crate::base::time::Millis;
@@ -17,7 +16,8 @@ use crate::protocol::group::GroupState;
 use crate::protocol::rules::RuleId;
 
 /// One state change. `Display` formats it as a trace line.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, BorshSerialize, BorshDeserialize, TS)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, BorshSerialize, BorshDeserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct Event {
     /// Virtual time in ms.
@@ -26,7 +26,7 @@ pub struct Event {
     pub broker: Option<Arc<str>>,
     /// The simulated client on which the event occurred, if any.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
+    #[cfg_attr(feature = "typescript", ts(optional))]
     pub client: Option<Arc<str>>,
     /// The affected group, if any.
     pub group: Option<Arc<str>>,
@@ -36,12 +36,13 @@ pub struct Event {
     /// The command, request or timer that triggered the event.
     pub because: Cause,
     /// The rule that applied.
-    #[ts(type = "RuleId")]
+    #[cfg_attr(feature = "typescript", ts(type = "RuleId"))]
     pub rule: RuleId,
 }
 
 /// An event as scripts get it.
-#[derive(Debug, Serialize, TS)]
+#[derive(Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct ClusterEvent {
     #[serde(flatten)]
     event: Event,
@@ -69,8 +70,8 @@ impl From<Event> for ClusterEvent {
     strum::EnumDiscriminants,
     BorshSerialize,
     BorshDeserialize,
-    TS,
 )]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[strum_discriminants(name(EventName), derive(strum::EnumMessage, strum::VariantArray))]
 #[serde(tag = "what", rename_all = "camelCase", rename_all_fields = "camelCase")]
 pub enum EventKind {
@@ -103,14 +104,14 @@ pub enum EventKind {
     ControllerElected {
         /// The controller epoch, which counts lease transitions.
         #[serde(serialize_with = "crate::base::json::safe")]
-        #[ts(type = "number | string")]
+        #[cfg_attr(feature = "typescript", ts(type = "number | string"))]
         epoch: i64,
     },
     /// kaas: The controller computed a new assignment.
     Recomputed {
         /// The assignment version.
         #[serde(serialize_with = "crate::base::json::safe")]
-        #[ts(type = "number | string")]
+        #[cfg_attr(feature = "typescript", ts(type = "number | string"))]
         version: i64,
     },
     /// kaas: The controller pinned a group that had no pin. The step `pin` gives only `fileWritten`.
@@ -163,11 +164,11 @@ pub enum EventKind {
     AssignmentApplied {
         /// Controller epoch of the file.
         #[serde(serialize_with = "crate::base::json::safe")]
-        #[ts(type = "number | string")]
+        #[cfg_attr(feature = "typescript", ts(type = "number | string"))]
         epoch: i64,
         /// Version of the file.
         #[serde(serialize_with = "crate::base::json::safe")]
-        #[ts(type = "number | string")]
+        #[cfg_attr(feature = "typescript", ts(type = "number | string"))]
         version: i64,
     },
     /// kaas: A broker rejected assignment.json, and keeps the one that it has.
@@ -185,14 +186,14 @@ pub enum EventKind {
         to: Option<Arc<str>>,
         /// Assignment version.
         #[serde(serialize_with = "crate::base::json::safe")]
-        #[ts(type = "number | string")]
+        #[cfg_attr(feature = "typescript", ts(type = "number | string"))]
         version: i64,
     },
     /// kaas: Only with the faulty `rules: { sweep: "owned" }`, whose sweep drops a group without logging it. The real sweep gives `groupLost`.
     GroupRelinquished {
         /// Assignment version.
         #[serde(serialize_with = "crate::base::json::safe")]
-        #[ts(type = "number | string")]
+        #[cfg_attr(feature = "typescript", ts(type = "number | string"))]
         version: i64,
     },
     /// kaas: A broker became the coordinator of a pinned group. A group that is placed by hash moves without this event.
@@ -201,7 +202,7 @@ pub enum EventKind {
         from: Option<Arc<str>>,
         /// Assignment version.
         #[serde(serialize_with = "crate::base::json::safe")]
-        #[ts(type = "number | string")]
+        #[cfg_attr(feature = "typescript", ts(type = "number | string"))]
         version: i64,
     },
     /// kaas: Only for the step `touch`: the broker does not coordinate the group. A rejected JoinGroup gives `answered`.
@@ -219,13 +220,13 @@ pub enum EventKind {
         request: Arc<str>,
         /// The API, or `None` for a closed connection.
         #[serde(serialize_with = "serialize_api")]
-        #[ts(type = "string")]
+        #[cfg_attr(feature = "typescript", ts(type = "string"))]
         api: Option<ApiKey>,
         /// The first error in the response.
-        #[ts(type = "string")]
+        #[cfg_attr(feature = "typescript", ts(type = "string"))]
         error: ErrorCode,
         /// The values on which the rule decided.
-        #[ts(type = "MessageArgs")]
+        #[cfg_attr(feature = "typescript", ts(type = "MessageArgs"))]
         inputs: Inputs,
     },
     /// Both: A coordinator deferred its response to a request.
@@ -233,7 +234,7 @@ pub enum EventKind {
         /// Name or number of the request.
         request: Arc<str>,
         /// The API.
-        #[ts(type = "string")]
+        #[cfg_attr(feature = "typescript", ts(type = "string"))]
         api: ApiKey,
     },
     /// kaas: The coordinator dropped a deferred request, which gets no response.
@@ -241,7 +242,7 @@ pub enum EventKind {
         /// Name or number of the request.
         request: Arc<str>,
         /// The API.
-        #[ts(type = "string")]
+        #[cfg_attr(feature = "typescript", ts(type = "string"))]
         api: ApiKey,
     },
     /// Both: A group changed its state, such as from `Stable` to `PreparingRebalance`.
@@ -339,7 +340,7 @@ pub enum EventKind {
         offsets: Vec<PartitionOffset>,
         /// The producer id, if the offsets are pending in a transaction.
         #[serde(serialize_with = "crate::base::json::digits")]
-        #[ts(type = "string | null")]
+        #[cfg_attr(feature = "typescript", ts(type = "string | null"))]
         producer: Option<i64>,
     },
     /// Both: Committed offsets were removed.
@@ -351,7 +352,7 @@ pub enum EventKind {
     TransactionEnded {
         /// The producer id.
         #[serde(serialize_with = "crate::base::json::digits")]
-        #[ts(type = "string | null")]
+        #[cfg_attr(feature = "typescript", ts(type = "string | null"))]
         producer: Option<i64>,
         /// `true` if the transaction committed, `false` if it aborted.
         commit: bool,
@@ -422,7 +423,7 @@ pub enum EventKind {
         /// The responding broker.
         by: Arc<str>,
         /// The API.
-        #[ts(type = "string")]
+        #[cfg_attr(feature = "typescript", ts(type = "string"))]
         api: ApiKey,
     },
     /// Consumer: It received another error response, or lost its connection.
@@ -430,7 +431,7 @@ pub enum EventKind {
         /// The responding broker.
         by: Arc<str>,
         /// The API.
-        #[ts(type = "string")]
+        #[cfg_attr(feature = "typescript", ts(type = "string"))]
         api: ApiKey,
         /// The error name, or `DISCONNECTED` for a closed connection.
         #[borsh(deserialize_with = "crate::base::restore::text")]
@@ -446,10 +447,10 @@ pub enum EventKind {
     /// Consumer: Only under the consumer protocol: its member state changed.
     ClientStateChanged {
         /// The old state.
-        #[ts(type = "string")]
+        #[cfg_attr(feature = "typescript", ts(type = "string"))]
         from: MemberState,
         /// The new state.
-        #[ts(type = "string")]
+        #[cfg_attr(feature = "typescript", ts(type = "string"))]
         to: MemberState,
         /// The member epoch.
         epoch: i32,
@@ -491,8 +492,8 @@ pub enum EventKind {
 }
 
 /// A topic partition with an optional offset.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, BorshSerialize, BorshDeserialize, TS)]
-#[ts(rename = "EventOffset")]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, BorshSerialize, BorshDeserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "EventOffset"))]
 pub struct PartitionOffset {
     /// Topic name.
     pub topic: Arc<str>,
@@ -500,7 +501,7 @@ pub struct PartitionOffset {
     pub partition: i32,
     /// The offset, for events that carry one.
     #[serde(serialize_with = "crate::base::json::digits")]
-    #[ts(type = "string | null")]
+    #[cfg_attr(feature = "typescript", ts(type = "string | null"))]
     pub offset: Option<i64>,
 }
 
@@ -518,7 +519,8 @@ impl Serialize for Inputs {
 }
 
 /// Why a kaas broker rejected `assignment.json`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, BorshSerialize, BorshDeserialize, TS)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, BorshSerialize, BorshDeserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 pub enum RejectionReason {
     /// There is no file.
@@ -533,16 +535,9 @@ pub enum RejectionReason {
 
 /// What triggered an event.
 #[derive(
-    Clone,
-    Debug,
-    PartialEq,
-    Eq,
-    Serialize,
-    strum::VariantNames,
-    BorshSerialize,
-    BorshDeserialize,
-    TS,
+    Clone, Debug, PartialEq, Eq, Serialize, strum::VariantNames, BorshSerialize, BorshDeserialize,
 )]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(tag = "cause", rename_all = "camelCase", rename_all_fields = "camelCase")]
 pub enum Cause {
     /// An external command.
@@ -551,7 +546,7 @@ pub enum Cause {
     Recompute {
         /// The assignment version.
         #[serde(serialize_with = "crate::base::json::safe")]
-        #[ts(type = "number | string")]
+        #[cfg_attr(feature = "typescript", ts(type = "number | string"))]
         version: i64,
     },
     /// The controller noticed a change in the set of alive brokers.
@@ -566,7 +561,7 @@ pub enum Cause {
     Applied {
         /// The assignment version.
         #[serde(serialize_with = "crate::base::json::safe")]
-        #[ts(type = "number | string")]
+        #[cfg_attr(feature = "typescript", ts(type = "number | string"))]
         version: i64,
     },
     /// A client joined.
@@ -579,7 +574,7 @@ pub enum Cause {
     /// A timer fired.
     Timer {
         /// The kind of timer.
-        #[ts(type = "string")]
+        #[cfg_attr(feature = "typescript", ts(type = "string"))]
         timer: Timer,
     },
 }

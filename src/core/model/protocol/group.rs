@@ -25,8 +25,8 @@ use crate::protocol::event::PartitionOffset;
     strum::IntoStaticStr,
     BorshSerialize,
     BorshDeserialize,
-    ts_rs::TS,
 )]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub enum GroupState {
     /// KIP-848: the target assignment is out of date.
     Assigning,

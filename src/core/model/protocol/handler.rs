@@ -66,9 +66,10 @@ pub struct ResponseEnvelope {
 }
 
 /// A pending timer of a broker. `Kind` is a [`Timer`] or, by default, its name.
-#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, ts_rs::TS)]
+#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
-#[ts(concrete(Kind = String))]
+#[cfg_attr(feature = "typescript", ts(concrete(Kind = String)))]
 pub struct Deadline<Kind = &'static str> {
     /// The virtual time in ms at which the timer fires.
     pub at: Millis,

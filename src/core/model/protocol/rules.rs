@@ -24,20 +24,10 @@ pub struct RuleRef {
 
 /// How an unexpected behaviour is classified.
 #[derive(
-    Clone,
-    Copy,
-    Debug,
-    PartialEq,
-    Eq,
-    PartialOrd,
-    Ord,
-    Serialize,
-    BorshSerialize,
-    BorshDeserialize,
-    ts_rs::TS,
+    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, BorshSerialize, BorshDeserialize,
 )]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "RuleVerdict"))]
 #[serde(rename_all = "kebab-case")]
-#[ts(rename = "RuleVerdict")]
 pub enum Verdict {
     /// Intended, or a known trade-off.
     ByDesign,

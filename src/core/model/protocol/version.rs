@@ -19,9 +19,8 @@ use serde::{Deserialize, Serialize};
     BorshDeserialize,
     strum::EnumString,
     strum::IntoStaticStr,
-    ts_rs::TS,
 )]
-#[ts(rename = "KaasVersion")]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "KaasVersion"))]
 pub enum Version {
     /// kaas-rs/kaas 44f5471.
     #[default]

@@ -13,11 +13,12 @@ use super::translate::{Translation, translate};
 use crate::Scenario;
 
 /// One scenario run on both systems.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct SystemComparison {
     /// The flavors of the original and of the translation.
-    #[ts(type = "[Flavor, Flavor]")]
+    #[cfg_attr(feature = "typescript", ts(type = "[Flavor, Flavor]"))]
     pub flavors: [&'static str; 2],
     /// The response counts of both runs.
     pub heard: Vec<ResponseCounts>,
@@ -46,7 +47,8 @@ pub fn compare_systems(scenario: &Scenario) -> Result<SystemComparison, RunError
 }
 
 /// How often one API returned one error code in each of two runs.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct ResponseCounts {
     /// The API name.
@@ -58,7 +60,7 @@ pub struct ResponseCounts {
     /// Whether a difference is by design or a defect. `None` if the counts are equal.
     pub differs: Option<Verdict>,
     /// The rules that produced these responses in the run with more of them.
-    #[ts(type = "RuleId[]")]
+    #[cfg_attr(feature = "typescript", ts(type = "RuleId[]"))]
     pub rules: Vec<RuleId>,
 }
 

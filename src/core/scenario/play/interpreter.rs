@@ -12,7 +12,6 @@ use orrery_model::protocol::rules::Verdict;
 use orrery_model::protocol::version::Version;
 use orrery_model::sim::{Retention, Simulation};
 use serde::Serialize;
-use ts_rs::TS;
 
 use super::journal::Journal;
 use crate::error::{Path, ScenarioError};
@@ -41,28 +40,29 @@ pub enum RunError {
 }
 
 /// A response, with the rule that decided it.
-#[derive(Debug, Serialize, TS)]
+#[derive(Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct ClusterAnswer {
     /// The name of the request, or its number.
     request: String,
     /// The virtual time in ms at which the broker answered.
     at: Millis,
     /// It has Kafka's field names for the request's version. Error codes are names.
-    #[ts(type = "Record<string, unknown>")]
+    #[cfg_attr(feature = "typescript", ts(type = "Record<string, unknown>"))]
     response: ForJavaScript,
     /// The first error code in the response, such as that of a refused commit. It is absent if there is none.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[ts(optional, type = "string")]
+    #[cfg_attr(feature = "typescript", ts(optional, type = "string"))]
     error: Option<ErrorCode>,
     /// docs/RULES.md has its source.
-    #[ts(type = "RuleId")]
+    #[cfg_attr(feature = "typescript", ts(type = "RuleId"))]
     rule: &'static str,
     /// The file, and for Kafka the method, in the source of the real system.
     source: &'static str,
     /// What to think of a behaviour that surprises. `None` for others.
     verdict: Option<Verdict>,
     /// The values on which the rule decided.
-    #[ts(type = "MessageArgs")]
+    #[cfg_attr(feature = "typescript", ts(type = "MessageArgs"))]
     inputs: Inputs,
 }
 

@@ -15,7 +15,6 @@ use orrery_model::protocol::group::{GroupState, ResidentGroup};
 use orrery_model::protocol::handler::Deadline;
 use orrery_model::sim::System;
 use serde::Serialize;
-use ts_rs::TS;
 
 /// A cluster of either system at one moment.
 #[derive(Debug, Serialize)]
@@ -26,43 +25,50 @@ pub enum State {
 }
 
 /// A kaas cluster at one moment.
-#[derive(Debug, Serialize, TS)]
+#[derive(Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct ClusterState {
     /// Virtual time in ms.
     at: Millis,
     /// In slot order, and then those that `assignment.json` does not list.
     brokers: Vec<BrokerView>,
     /// Sorted by id.
-    #[ts(type = "(GroupView & Partial<GroupMembership>)[]")]
+    #[cfg_attr(feature = "typescript", ts(type = "(GroupView & Partial<GroupMembership>)[]"))]
     groups: Vec<GroupView>,
     /// What `kafka-consumer-groups --list` shows: the groups that any broker lists.
     listed: Vec<Arc<str>>,
     /// The pending timers, earliest first, without the intervals of the clock `auto`.
-    #[ts(as = "Vec<Deadline<String>>")]
+    #[cfg_attr(feature = "typescript", ts(as = "Vec<Deadline<String>>"))]
     next: Vec<Deadline>,
 }
 
 /// An Apache Kafka cluster at one moment.
-#[derive(Debug, Serialize, TS)]
+#[derive(Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct KafkaClusterState {
     /// Virtual time in ms.
     at: Millis,
     brokers: Vec<KafkaBrokerView>,
-    #[ts(type = "(KafkaGroupView & Partial<LoadedGroup & ConsumerGroup>)[]")]
+    #[cfg_attr(
+        feature = "typescript",
+        ts(type = "(KafkaGroupView & Partial<LoadedGroup & ConsumerGroup>)[]")
+    )]
     groups: Vec<KafkaGroupView>,
     /// The pending timers, earliest first.
-    #[ts(as = "Vec<Deadline<String>>")]
+    #[cfg_attr(feature = "typescript", ts(as = "Vec<Deadline<String>>"))]
     next: Vec<Deadline>,
 }
 
-#[derive(Debug, Serialize, TS)]
+#[derive(Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 struct KafkaBrokerView {
     id: Arc<str>,
     up: bool,
 }
 
 /// It also has the fields of [`LoadedGroup`] while its coordinator has it in memory.
-#[derive(Debug, Serialize, TS)]
+#[derive(Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct KafkaGroupView {
     id: Arc<str>,
     /// The leader of its offsets partition, if that has one.
@@ -70,12 +76,13 @@ pub struct KafkaGroupView {
     /// Its partition of `__consumer_offsets`.
     partition: u32,
     #[serde(flatten)]
-    #[ts(skip)]
+    #[cfg_attr(feature = "typescript", ts(skip))]
     loaded: Option<LoadedGroup>,
 }
 
 /// A group in a broker's memory. Under the consumer protocol (KIP-848), it also has the fields of [`ConsumerGroup`].
-#[derive(Debug, Serialize, TS)]
+#[derive(Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct LoadedGroup {
     state: GroupState,
@@ -87,20 +94,21 @@ pub struct LoadedGroup {
     /// The member ids.
     members: Vec<Arc<str>>,
     /// The committed offsets by `topic/partition`. Unlike other offsets these are numbers, which are exact up to 2^53.
-    #[ts(type = "Record<string, number>")]
+    #[cfg_attr(feature = "typescript", ts(type = "Record<string, number>"))]
     offsets: Offsets,
     /// The offsets of open transactions, by producer id.
-    #[ts(type = "Record<string, Record<string, number>>")]
+    #[cfg_attr(feature = "typescript", ts(type = "Record<string, Record<string, number>>"))]
     pending_offsets: IndexMap<String, Offsets>,
     #[serde(flatten)]
-    #[ts(skip)]
+    #[cfg_attr(feature = "typescript", ts(skip))]
     consumer_group: Option<ConsumerGroup>,
 }
 
 type Offsets = IndexMap<String, i64>;
 
 /// What only a group of the consumer protocol has.
-#[derive(Debug, Serialize, TS)]
+#[derive(Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct ConsumerGroup {
     r#type: GroupType,
@@ -112,7 +120,8 @@ pub struct ConsumerGroup {
 }
 
 /// A member of such a group, as its coordinator sees it. Partitions are listed by topic name.
-#[derive(Debug, Serialize, TS)]
+#[derive(Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 struct ConsumerGroupMember {
     member_id: Arc<str>,
@@ -125,13 +134,13 @@ struct ConsumerGroupMember {
     member_epoch: i32,
     state: ReconciliationState,
     /// The partitions that it holds, including `revoking`.
-    #[ts(type = "Record<string, number[]>")]
+    #[cfg_attr(feature = "typescript", ts(type = "Record<string, number[]>"))]
     assignment: Partitions,
     /// The partitions that it must give up before its epoch advances.
-    #[ts(type = "Record<string, number[]>")]
+    #[cfg_attr(feature = "typescript", ts(type = "Record<string, number[]>"))]
     revoking: Partitions,
     /// The partitions that it holds once the group is Stable.
-    #[ts(type = "Record<string, number[]>")]
+    #[cfg_attr(feature = "typescript", ts(type = "Record<string, number[]>"))]
     target_assignment: Partitions,
 }
 

@@ -7,13 +7,13 @@ use orrery_model::base::time::Millis;
 use orrery_model::client::Impact;
 use orrery_model::client::positions::name;
 use serde::Serialize;
-use ts_rs::TS;
 
 use super::{Failure, Outcome, RunReport};
 use crate::value::ForJavaScript;
 
 /// Whether a scenario ran as it expects.
-#[derive(Debug, Serialize, TS)]
+#[derive(Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct RunSummary {
     name: String,
     /// Whether it ran to its end, and every expectation held.
@@ -21,7 +21,7 @@ pub struct RunSummary {
     failures: Vec<FailureSummary>,
     /// The scenario's path. Only the command adds it.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
+    #[cfg_attr(feature = "typescript", ts(optional))]
     file: Option<String>,
     /// The limit at which the run ended early, if it did.
     stopped: Option<String>,
@@ -30,8 +30,8 @@ pub struct RunSummary {
 }
 
 /// An expectation that was not met, or a step that was rejected.
-#[derive(Debug, Serialize, TS)]
-#[ts(rename = "Failure")]
+#[derive(Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "Failure"))]
 struct FailureSummary {
     /// The index of the step, from 0.
     step: u32,
@@ -41,21 +41,23 @@ struct FailureSummary {
     kind: &'static str,
     differences: Vec<FailureDifference>,
     /// The whole observed value.
-    #[ts(type = "unknown")]
+    #[cfg_attr(feature = "typescript", ts(type = "unknown"))]
     actual: ForJavaScript,
 }
 
-#[derive(Debug, Serialize, TS)]
+#[derive(Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 struct FailureDifference {
     path: String,
-    #[ts(type = "unknown")]
+    #[cfg_attr(feature = "typescript", ts(type = "unknown"))]
     expected: ForJavaScript,
-    #[ts(type = "unknown")]
+    #[cfg_attr(feature = "typescript", ts(type = "unknown"))]
     got: ForJavaScript,
 }
 
 /// The impact on one group from its first consumer's start to the end of the run. `Impact` can count a minute more.
-#[derive(Debug, Serialize, TS)]
+#[derive(Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 struct Bill {
     group: Arc<str>,
     /// Every partition that was subscribed to or assigned.
@@ -64,7 +66,8 @@ struct Bill {
 }
 
 /// A consumer counts as reading what it holds, also while it is paused.
-#[derive(Debug, Serialize, TS)]
+#[derive(Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 struct PartitionBill {
     /// As `topic/number`.
@@ -80,7 +83,8 @@ struct PartitionBill {
 }
 
 /// How often a broker answered a request with an error, by Kafka's names.
-#[derive(Debug, Serialize, TS)]
+#[derive(Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 struct ErrorResponses {
     broker: Arc<str>,
     request: &'static str,

@@ -60,7 +60,8 @@ pub(crate) struct GroupOffsets {
 }
 
 /// A partition whose offset is not restored.
-#[derive(Clone, Debug, Serialize, ts_rs::TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct LeftOut {
     pub group_id: Arc<str>,
@@ -69,7 +70,8 @@ pub struct LeftOut {
     pub reason: Obstacle,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 pub enum Obstacle {
     TopicDeleted,
@@ -82,7 +84,8 @@ pub enum Obstacle {
     Ignored,
 }
 
-#[derive(Clone, Debug, Serialize, ts_rs::TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct RestoreFile {
     pub name: String,

@@ -6,7 +6,8 @@ use crate::evidence::changes::trend::{GroupLag, Trend};
 
 /// One group in two sets of tables. Counts are in records, over the partitions with a committed
 /// offset in both, and `None` if there are none.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct GroupTrend {
     /// The group.

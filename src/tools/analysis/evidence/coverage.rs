@@ -5,7 +5,8 @@ use orrery_model::localize_fields;
 use serde::Serialize;
 
 /// What one verdict has read, lacks and assumes.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Coverage {
     /// What was read and checked.
     #[serde(serialize_with = "Message::as_texts")]

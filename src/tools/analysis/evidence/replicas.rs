@@ -39,20 +39,11 @@ pub struct Partition {
 
 /// How a partition fails, mildest first.
 #[derive(
-    Debug,
-    Clone,
-    Copy,
-    PartialEq,
-    Eq,
-    PartialOrd,
-    Ord,
-    serde::Serialize,
-    strum::IntoStaticStr,
-    ts_rs::TS,
+    Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, serde::Serialize, strum::IntoStaticStr,
 )]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "PartitionState"))]
 #[serde(rename_all = "kebab-case")]
 #[strum(serialize_all = "kebab-case")]
-#[ts(rename = "PartitionState")]
 pub enum State {
     BelowMinIsr,
     Offline,

@@ -50,7 +50,8 @@ struct Entry {
 }
 
 /// What one entry has exempted.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Ignored {
     pub entry: String,
     /// The exempted subjects, each written as the entry that matches it exactly.

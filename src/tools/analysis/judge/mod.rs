@@ -40,7 +40,8 @@ pub enum Condition {
 }
 
 /// Whether a pipeline may go on.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct Gate {
     /// The result.

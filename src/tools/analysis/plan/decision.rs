@@ -13,9 +13,9 @@ use crate::problem::{Problem, Standing};
 use crate::{keys, registry};
 
 /// Whether a restart can go ahead.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "PlanDecision"))]
 #[serde(rename_all = "kebab-case")]
-#[ts(rename = "PlanDecision")]
 pub enum Decision {
     /// Every group has a coordinator after each step. In kaas, a move can still lose offsets.
     Go,
@@ -26,15 +26,15 @@ pub enum Decision {
 }
 
 /// What a plan decides.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "PlanVerdict"))]
 #[serde(rename_all = "camelCase")]
-#[ts(rename = "PlanVerdict")]
 pub struct Verdict {
     /// Whether to go ahead. `None` for a plan without a restart.
     pub decision: Option<Decision>,
     /// The first line of the answer. `None` for a plan without a restart.
     #[serde(serialize_with = "Message::as_optional_text")]
-    #[ts(as = "Option<String>")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<String>"))]
     pub decision_text: Option<Message>,
 }
 

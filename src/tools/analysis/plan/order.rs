@@ -17,8 +17,8 @@ use super::rollout::{JOINS_MAX, estimated_joins};
 use crate::keys;
 
 /// The restart order with the fewest moves.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
-#[ts(rename = "PlanOrder")]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "PlanOrder"))]
 pub struct Order {
     /// The brokers in restart order. The requested order wins ties.
     pub brokers: Vec<String>,

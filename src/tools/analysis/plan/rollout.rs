@@ -94,8 +94,8 @@ impl Rollout {
 }
 
 /// The outcome of a plan under an incorrect variant of one rule.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
-#[ts(rename = "WrongPlan")]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "WrongPlan"))]
 pub struct VariantOutcome {
     /// One of [`RULES`](orrery_model::protocol::rules::RULES).
     pub rule: &'static str,

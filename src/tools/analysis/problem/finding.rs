@@ -2,19 +2,19 @@
 
 use orrery_model::base::messages::Message;
 use serde::{Serialize, Serializer};
-use ts_rs::TS;
 
 use super::Problem;
 use crate::registry::Severity;
 
 /// Something wrong or odd at one place.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Finding {
     /// The name that the command prints, and that `--explain` and `ignore` take. Later versions add names.
-    #[ts(type = "FindingCode")]
+    #[cfg_attr(feature = "typescript", ts(type = "FindingCode"))]
     pub code: &'static str,
     /// The same as `code`.
-    #[ts(type = "FindingCode")]
+    #[cfg_attr(feature = "typescript", ts(type = "FindingCode"))]
     pub kind: &'static str,
     pub severity: Severity,
     /// The file, which for a volume is relative to `__cluster`.
@@ -33,7 +33,7 @@ pub struct Finding {
     /// The affected partitions of `__consumer_offsets`, for a finding that is about some.
     pub partitions: Option<Vec<u32>>,
     /// The values that `message` names.
-    #[ts(type = "MessageArgs")]
+    #[cfg_attr(feature = "typescript", ts(type = "MessageArgs"))]
     pub args: Message,
 }
 

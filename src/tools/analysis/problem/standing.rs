@@ -10,7 +10,8 @@ use crate::evidence::changes::progress::Flow;
 use crate::problem::Subject;
 
 /// Whether a problem is foreseen, new or old, and whether the evidence proves it. The gravest comes first.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, ts_rs::TS)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 pub enum Standing {
     /// A plan would cause it, and another plan or a repair would not.

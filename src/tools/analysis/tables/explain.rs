@@ -23,9 +23,9 @@ use crate::volume::Problem;
 use crate::wording::listed;
 
 /// The result of [`explain`].
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "KafkaLookup"))]
 #[serde(rename_all = "camelCase")]
-#[ts(rename = "KafkaLookup")]
 pub struct Explanation {
     /// The group id.
     pub group_id: String,
@@ -51,7 +51,7 @@ pub struct Explanation {
     /// The calculation.
     pub steps: Vec<ExplanationStep>,
     /// The findings about the group or its offsets partition.
-    #[ts(as = "Vec<crate::problem::Finding>")]
+    #[cfg_attr(feature = "typescript", ts(as = "Vec<crate::problem::Finding>"))]
     pub findings: Vec<Problem>,
     /// What would move the group, and whether the tables lack it.
     #[serde(skip)]
@@ -64,8 +64,8 @@ pub struct Explanation {
 localize_fields!(Explanation: headline, steps, findings, notes, unchecked);
 
 /// One step of the calculation.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
-#[ts(rename = "KafkaLookupStep")]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "KafkaLookupStep"))]
 pub struct ExplanationStep {
     /// The step as a sentence.
     #[serde(serialize_with = "Message::as_text")]

@@ -42,8 +42,8 @@ pub struct Report {
 localize_fields!(Report: verdict, findings);
 
 /// The number of groups, and of findings by severity.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
-#[ts(rename = "KafkaCounts")]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "KafkaCounts"))]
 pub struct Totals {
     /// Groups that the tables name.
     pub groups: u32,
@@ -56,9 +56,9 @@ pub struct Totals {
 }
 
 /// A broker. A count is `None` without the table that shows it.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "KafkaBrokerLoad"))]
 #[serde(rename_all = "camelCase")]
-#[ts(rename = "KafkaBrokerLoad")]
 pub struct BrokerReport {
     /// The broker id.
     pub id: String,
@@ -75,9 +75,9 @@ pub struct BrokerReport {
 }
 
 /// A group. A value is `None` without the table that shows it.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "KafkaGroupState"))]
 #[serde(rename_all = "camelCase")]
-#[ts(rename = "KafkaGroupState")]
 pub struct GroupReport {
     /// The group id.
     pub group_id: String,

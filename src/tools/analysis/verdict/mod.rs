@@ -49,9 +49,9 @@ pub(crate) struct Assessment {
 }
 
 /// The result of an analysis.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "SnapshotStatus"))]
 #[serde(rename_all = "lowercase")]
-#[ts(rename = "SnapshotStatus")]
 pub enum Status {
     /// At least one finding is an error.
     Errors,

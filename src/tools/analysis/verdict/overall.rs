@@ -9,15 +9,15 @@ use crate::verdict::{Assessment, Line, Status, Unchecked};
 use crate::volume::Severity;
 
 /// The overall state of a snapshot.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "SnapshotVerdict"))]
 #[serde(rename_all = "camelCase")]
-#[ts(rename = "SnapshotVerdict")]
 pub struct Verdict {
     /// The result as a keyword.
     pub status: Status,
     /// The result in one line: the worst problem, if there is an error or warning.
     #[serde(serialize_with = "Message::as_text")]
-    #[ts(as = "String")]
+    #[cfg_attr(feature = "typescript", ts(as = "String"))]
     pub headline: Message,
     /// The state of brokers, groups and the assignment.
     #[serde(skip)]

@@ -13,14 +13,15 @@ use serde::Serialize;
 use crate::keys;
 
 /// One source of evidence, as a table.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Observation {
     /// A stable kebab-case id.
     pub id: &'static str,
     /// The heading.
     pub title: String,
     /// The column names, in the style of Kafka's admin tools.
-    #[ts(type = "string[]")]
+    #[cfg_attr(feature = "typescript", ts(type = "string[]"))]
     pub columns: &'static [&'static str],
     /// The cells.
     pub rows: Vec<Vec<String>>,

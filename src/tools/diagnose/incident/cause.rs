@@ -13,21 +13,11 @@ use super::catalogue::{confirmation, entry};
 
 /// The root cause of an incident. Up to `DuplicateMemberId`, the commonest come first.
 #[derive(
-    Clone,
-    Copy,
-    Debug,
-    PartialEq,
-    Eq,
-    PartialOrd,
-    Ord,
-    Serialize,
-    IntoStaticStr,
-    VariantArray,
-    ts_rs::TS,
+    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, IntoStaticStr, VariantArray,
 )]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "CauseId"))]
 #[serde(rename_all = "kebab-case")]
 #[strum(serialize_all = "kebab-case")]
-#[ts(rename = "CauseId")]
 pub enum Cause {
     /// A consumer took too long between polls.
     PollTimeout,

@@ -41,9 +41,9 @@ pub struct Replay {
 }
 
 /// The impact on the group from the beginning of the fault.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "ReplayMeasures"))]
 #[serde(rename_all = "camelCase")]
-#[ts(rename = "ReplayMeasures")]
 pub struct Measures {
     /// New generations or, under the consumer protocol, target assignments.
     pub rebalances: u64,
@@ -77,13 +77,14 @@ impl From<Trace> for Measures {
 }
 
 /// The same incident after one change.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct FixedReplay {
     /// The change.
     #[serde(serialize_with = "Message::as_text")]
     pub change: Message,
     /// The scenario file.
-    #[ts(type = "object")]
+    #[cfg_attr(feature = "typescript", ts(type = "object"))]
     pub scenario: Value,
     /// Whether the symptom is gone and no consumer has failed.
     pub resolved: bool,

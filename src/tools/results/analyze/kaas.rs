@@ -13,17 +13,17 @@ use orrery_model::base::list::List;
 use orrery_model::protocol::version::Version;
 use orrery_scenario::Flavor;
 use serde::Serialize;
-use ts_rs::TS;
 
 use super::{AnalyzeOptions, Assessment};
 use crate::layout::report::Details;
 use crate::{Error, Snapshot, keys, layout};
 
 /// The report on a kaas volume.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct KaasReport {
-    #[ts(type = "\"kaas\"")]
+    #[cfg_attr(feature = "typescript", ts(type = "\"kaas\""))]
     system: Flavor,
     #[serde(flatten)]
     pub assessment: Assessment,
@@ -37,10 +37,10 @@ pub struct KaasReport {
     pub assignment_accepted: bool,
     /// It is a decimal string beyond 2^53, as is `controllerEpoch`.
     #[serde(serialize_with = "json::safe_or_null")]
-    #[ts(type = "number | string | null")]
+    #[cfg_attr(feature = "typescript", ts(type = "number | string | null"))]
     pub assignment_version: Option<i64>,
     #[serde(serialize_with = "json::safe_or_null")]
-    #[ts(type = "number | string | null")]
+    #[cfg_attr(feature = "typescript", ts(type = "number | string | null"))]
     pub controller_epoch: Option<i64>,
     /// The broker that wrote the assignment.
     pub controller: Option<String>,
@@ -49,7 +49,7 @@ pub struct KaasReport {
     /// In the order of their slots.
     pub brokers: Vec<BrokerReport>,
     /// Every group that has a pin or a file, sorted by the bytes of its id.
-    #[ts(as = "Vec<GroupReport>")]
+    #[cfg_attr(feature = "typescript", ts(as = "Vec<GroupReport>"))]
     pub groups: List<GroupReport>,
     /// Every transaction in a slot that kaas reads, sorted by the bytes of its id.
     pub transactions: Vec<TransactionReport>,

@@ -13,17 +13,17 @@ use orrery_model::base::list::List;
 use orrery_model::kaas::assignment::Health;
 use orrery_scenario::Flavor;
 use serde::Serialize;
-use ts_rs::TS;
 
 use super::{AnalyzeOptions, Assessment};
 use crate::layout::report::Details;
 use crate::{keys, layout};
 
 /// The report on an Apache Kafka cluster. A value is null if the tables do not show it.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct KafkaReport {
-    #[ts(type = "\"kafka\"")]
+    #[cfg_attr(feature = "typescript", ts(type = "\"kafka\""))]
     system: Flavor,
     #[serde(flatten)]
     pub assessment: Assessment,
@@ -33,12 +33,13 @@ pub struct KafkaReport {
     /// The files that were read.
     pub files: Vec<String>,
     pub brokers: Vec<KafkaBrokerReport>,
-    #[ts(as = "Vec<KafkaGroupReport>")]
+    #[cfg_attr(feature = "typescript", ts(as = "Vec<KafkaGroupReport>"))]
     pub groups: List<KafkaGroupReport>,
 }
 
 /// The counts of a report.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct KafkaTotals {
     #[serde(flatten)]
@@ -48,7 +49,8 @@ pub struct KafkaTotals {
 }
 
 /// A broker of Apache Kafka.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct KafkaBrokerReport {
     #[serde(flatten)]
@@ -57,7 +59,8 @@ pub struct KafkaBrokerReport {
 }
 
 /// A group of Apache Kafka.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct KafkaGroupReport {
     #[serde(flatten)]
@@ -67,7 +70,7 @@ pub struct KafkaGroupReport {
     /// False if the tables may lack some of its offsets.
     pub offsets_known: bool,
     /// The `code` of each finding that names it, sorted.
-    #[ts(type = "FindingCode[]")]
+    #[cfg_attr(feature = "typescript", ts(type = "FindingCode[]"))]
     pub kinds: Vec<&'static str>,
 }
 

@@ -15,7 +15,6 @@ use orrery_model::base::list::List;
 use orrery_model::base::messages::Locale;
 use orrery_model::base::time::WallTime;
 use serde::Serialize;
-use ts_rs::TS;
 
 pub use self::kaas::KaasReport;
 pub use self::kafka::{KafkaBrokerReport, KafkaGroupReport, KafkaReport, KafkaTotals};
@@ -40,7 +39,8 @@ pub struct AnalyzeOptions {
 }
 
 /// The report on a cluster of either system.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(untagged)]
 pub enum Report {
     Kaas(Box<KaasReport>),
@@ -48,7 +48,8 @@ pub enum Report {
 }
 
 /// What the reports on both systems have.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct Assessment {
     pub answer: Answer,
@@ -57,10 +58,10 @@ pub struct Assessment {
     pub verdict: Verdict,
     /// Present with the option `ignore`.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[ts(optional)]
+    #[cfg_attr(feature = "typescript", ts(optional))]
     pub ignored: Option<Vec<Ignored>>,
     /// Worst first: errors, warnings and notes, each in the order of their harm.
-    #[ts(as = "Vec<Finding>")]
+    #[cfg_attr(feature = "typescript", ts(as = "Vec<Finding>"))]
     pub findings: List<Finding>,
 }
 

@@ -84,9 +84,9 @@ struct Violation {
 }
 
 /// The results of a search so far.
-#[derive(Clone, Debug, PartialEq, Serialize, ts_rs::TS)]
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "Search"))]
 #[serde(rename_all = "camelCase")]
-#[ts(rename = "Search")]
 pub struct Report {
     /// Number of brokers.
     pub brokers: u32,
@@ -130,9 +130,9 @@ impl Report {
 }
 
 /// Whether an invariant holds in all states that were reached.
-#[derive(Clone, Debug, PartialEq, Serialize, ts_rs::TS)]
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "InvariantVerdict"))]
 #[serde(rename_all = "camelCase")]
-#[ts(rename = "InvariantVerdict")]
 pub struct Verdict {
     /// Id of the invariant.
     pub invariant: &'static str,

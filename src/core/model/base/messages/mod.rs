@@ -19,11 +19,10 @@ use serde::{Serialize, Serializer, ser::SerializeMap};
 pub use translations::{Segment, Translations};
 
 /// A message that is not formatted yet.
-#[derive(
-    Clone, Debug, PartialEq, Eq, PartialOrd, Ord, BorshSerialize, BorshDeserialize, ts_rs::TS,
-)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, BorshSerialize, BorshDeserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 // Results have its text.
-#[ts(type = "string", rename = "string")]
+#[cfg_attr(feature = "typescript", ts(type = "string", rename = "string"))]
 pub struct Message {
     /// The key. Its id is also the stable code of a finding or an error.
     pub key: Key,

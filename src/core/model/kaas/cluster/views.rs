@@ -12,7 +12,8 @@ use crate::kaas::group::Group;
 use crate::kaas::ownership::{Tier, View};
 
 /// A summary of one broker.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct BrokerView {
     /// Broker id.
@@ -29,7 +30,7 @@ pub struct BrokerView {
     pub controller: bool,
     /// The assignment version that the broker has loaded.
     #[serde(serialize_with = "crate::base::json::safe_or_null")]
-    #[ts(type = "number | string | null")]
+    #[cfg_attr(feature = "typescript", ts(type = "number | string | null"))]
     pub applied_version: Option<i64>,
     /// The number of groups pinned to the broker.
     pub entries: u32,
@@ -42,7 +43,8 @@ pub struct BrokerView {
 }
 
 /// A summary of one group. It also has the fields of [`GroupMembership`] while its coordinator has it in memory.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct GroupView {
     /// Group id.
@@ -61,12 +63,13 @@ pub struct GroupView {
     pub resident_on: Vec<Arc<str>>,
     /// The membership, if the coordinator holds the group in memory.
     #[serde(flatten)]
-    #[ts(skip)]
+    #[cfg_attr(feature = "typescript", ts(skip))]
     pub life: Option<GroupMembership>,
 }
 
 /// A group's state and membership on its coordinator.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct GroupMembership {
     /// The group state.

@@ -77,11 +77,10 @@ pub type TopicPartitions = BTreeMap<TopicId, BTreeSet<i32>>;
     IntoStaticStr,
     BorshSerialize,
     BorshDeserialize,
-    ts_rs::TS,
 )]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename_all = "lowercase"))]
 #[serde(into = "&'static str")]
 #[strum(serialize_all = "lowercase")]
-#[ts(rename_all = "lowercase")]
 pub enum GroupType {
     /// JoinGroup, SyncGroup and Heartbeat. The group leader assigns partitions.
     #[default]
@@ -217,11 +216,10 @@ pub struct DescribedConsumer {
     IntoStaticStr,
     BorshSerialize,
     BorshDeserialize,
-    ts_rs::TS,
 )]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename_all = "SCREAMING_SNAKE_CASE"))]
 #[serde(into = "&'static str")]
 #[strum(serialize_all = "SCREAMING_SNAKE_CASE")]
-#[ts(rename_all = "SCREAMING_SNAKE_CASE")]
 pub enum ReconciliationState {
     /// The member holds the target assignment of its epoch.
     #[default]

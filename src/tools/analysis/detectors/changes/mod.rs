@@ -84,8 +84,8 @@ pub struct Regressions {
 }
 
 /// A problem as the JSON result lists it.
-#[derive(Clone, Debug, Serialize, ts_rs::TS)]
-#[ts(rename = "StepProblem")]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "StepProblem"))]
 pub struct ProblemReport {
     pub status: Standing,
     pub code: &'static str,

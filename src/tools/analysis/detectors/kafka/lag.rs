@@ -26,7 +26,8 @@ const SKEW_FACTOR: u64 = 5;
 const PLACES_MAX: usize = 20;
 
 /// The lag of some groups in records. Each list has the 20 largest lags above 0, largest first.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct Lag {
     /// The sum over all partitions whose lag is known.
@@ -42,7 +43,8 @@ pub struct Lag {
 }
 
 /// A group's lag in one topic.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct TopicLag {
     /// The group.
@@ -56,7 +58,8 @@ pub struct TopicLag {
 }
 
 /// A group's lag in one partition.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct PartitionLag {
     /// The group.
@@ -72,7 +75,8 @@ pub struct PartitionLag {
 }
 
 /// The lag of one member's partitions.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct MemberLag {
     /// The group.

@@ -24,7 +24,8 @@ use crate::keys;
 use crate::redact::Redaction;
 
 /// What each snapshot lacks. A group that is absent from such a snapshot may still exist.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct DiffGaps {
     /// What the snapshot of the first volume lacks.
     #[serde(serialize_with = "Message::as_texts")]
@@ -68,7 +69,8 @@ impl Redaction {
 }
 
 /// Counts of a diff.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct DiffTotals {
     /// Groups in either volume.

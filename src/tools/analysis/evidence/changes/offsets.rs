@@ -28,17 +28,18 @@ pub struct OffsetDiff {
 }
 
 /// One partition's committed offset in both snapshots.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct OffsetChange {
     pub group_id: Arc<str>,
     pub topic: Arc<str>,
     pub partition: i64,
     #[serde(serialize_with = "decimal")]
-    #[ts(type = "string")]
+    #[cfg_attr(feature = "typescript", ts(type = "string"))]
     pub before: u64,
     #[serde(serialize_with = "optional_decimal")]
-    #[ts(type = "string | null")]
+    #[cfg_attr(feature = "typescript", ts(type = "string | null"))]
     pub after: Option<u64>,
 }
 

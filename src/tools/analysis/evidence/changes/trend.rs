@@ -32,8 +32,8 @@ const TURN_MS: u64 = 600_000;
     Ord,
     Serialize,
     strum::AsRefStr,
-    ts_rs::TS,
 )]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 #[strum(serialize_all = "kebab-case")]
 pub enum Trend {

@@ -36,8 +36,8 @@ pub enum Cause {
 }
 
 /// A partition that a step leaves in a worse state.
-#[derive(Clone, Debug, Serialize, ts_rs::TS)]
-#[ts(rename = "UnavailablePartition")]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "UnavailablePartition"))]
 pub struct Unavailable {
     pub topic: Arc<str>,
     pub partition: u32,

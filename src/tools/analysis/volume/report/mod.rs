@@ -71,7 +71,8 @@ pub struct Report {
 localize_fields!(Report: verdict, findings);
 
 /// A broker listed in `assignment.json`, with its load.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct BrokerReport {
     /// Broker id.
@@ -95,9 +96,9 @@ pub struct BrokerReport {
 }
 
 /// A consumer group with its coordinator and committed offsets.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "KaasGroupReport"))]
 #[serde(rename_all = "camelCase")]
-#[ts(rename = "KaasGroupReport")]
 pub struct GroupReport {
     /// Group id.
     pub group_id: String,
@@ -122,12 +123,13 @@ pub struct GroupReport {
     /// When its file was last written, in RFC 3339. Null without a file, or if the snapshot has not kept the times.
     pub last_commit_at: Option<String>,
     /// Codes of the findings about this group, sorted, each once.
-    #[ts(type = "FindingCode[]")]
+    #[cfg_attr(feature = "typescript", ts(type = "FindingCode[]"))]
     pub kinds: Vec<&'static str>,
 }
 
 /// A summary of an offsets file.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct FileReport {
     /// Relative to `__cluster`.
@@ -141,8 +143,8 @@ pub struct FileReport {
 }
 
 /// A committed offset.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
-#[ts(rename = "CommittedOffset")]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "CommittedOffset"))]
 pub struct OffsetReport {
     /// Topic.
     pub topic: String,
@@ -155,7 +157,8 @@ pub struct OffsetReport {
 }
 
 /// A transaction.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct TransactionReport {
     /// Transactional id.
@@ -175,7 +178,8 @@ pub struct TransactionReport {
 }
 
 /// Counts of a report.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, ts_rs::TS)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct Totals {
     /// Groups.
