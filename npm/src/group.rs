@@ -8,6 +8,7 @@ use orrery_analysis::tables::assignor_input;
 use orrery_input::tables::{Tables, is_table};
 use orrery_measure::arguments::{ArgumentError, TopicId, read};
 use orrery_model::assignor::{Group, Member, Partition, Topic};
+use orrery_model::base::collect::Collect;
 use orrery_model::base::json::{self, Entries, Path};
 use orrery_model::base::limits;
 use serde::Deserialize;
@@ -59,7 +60,7 @@ impl From<GroupArgument> for Group {
             .topics
             .into_iter()
             .map(|(name, partitions)| (name.into(), Topic::of(partitions)))
-            .collect();
+            .into_map();
         for (name, partitions) in group.partition_racks.into_iter().flatten() {
             if let Some(topic) = topics.get_mut(name.as_str()) {
                 let known = |racks: ReplicaRacks| racks.into_iter().flatten().collect();

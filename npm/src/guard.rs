@@ -1,10 +1,10 @@
 //! The decisions of `guard`. Times are in milliseconds.
 
-use std::collections::BTreeMap;
 use std::num::NonZeroUsize;
 
 use orrery::{Diff, Locale};
 use orrery_analysis::guard::{Action, Guard};
+use orrery_model::base::collect::Collect;
 use serde_json::json;
 use wasm_bindgen::prelude::*;
 
@@ -91,7 +91,7 @@ impl StepGuard {
             ))?,
             None => {
                 let answer = answer(outcome.answer, language);
-                Output::new(&BTreeMap::from([("answer", &answer)]), &answer, Vec::new())?
+                Output::new(&[("answer", &answer)].into_map(), &answer, Vec::new())?
             }
         };
         Ok(vec![outcome.exit_code.into(), to_json(&compared)?.into(), output.into()])

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use orrery_measure::arguments::{HealthName, read};
+use orrery_model::base::collect::Collect;
 use orrery_model::base::json;
 use orrery_model::kaas::assignment::{Assignment, BrokerRow};
 use orrery_model::kaas::controller::{self, Inputs};
@@ -52,7 +53,7 @@ fn completed(inputs: InputsArgument, previous: Option<&Assignment>) -> Inputs<'_
     Inputs {
         previous,
         rows: rows.collect(),
-        reported: inputs.reported.into_iter().collect(),
+        reported: inputs.reported.into_iter().into_set(),
         partitions: old.partitions,
         controller_epoch: old.controller_epoch,
         version: old.assignment_version.saturating_add(1),

@@ -1,9 +1,8 @@
 //! The comparison of a design with kaas.
 
-use std::collections::BTreeSet;
-
 use js_sys::Function;
 use orrery_analysis::volume::{File, RunningVersion, Volume};
+use orrery_model::base::collect::Collect;
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::{Locale, Message};
 use orrery_model::kaas::file_names::is_secret;
@@ -37,7 +36,7 @@ pub fn compare_design(
 ) -> Result<Output, JsValue> {
     let conditions = fail_on
         .as_ref()
-        .map(|all| Vec::from_iter(BTreeSet::from_iter(all.iter().map(String::as_str))).join(","));
+        .map(|all| Vec::from_iter(all.iter().map(String::as_str).into_set()).join(","));
     if let Some(other) = conditions.filter(|text| text != "worse") {
         return Err(in_argument("failOn")(
             Message::new(keys::REVIEW_NO_CONDITION).with("value", quoted(&other)),
@@ -57,7 +56,7 @@ pub fn compare_design(
             let scenario = scenario::parse_with(&text, options).map_err(in_argument("cluster"))?;
             Session::open(&scenario, None)
         }
-        None => Session::of_volume(files.into_iter().collect(), running.simulated()),
+        None => Session::of_volume(files.into_iter().into_map(), running.simulated()),
     };
     // The review simulates the cluster itself, so it needs only the session's actions.
     let opened = job.map_err(refused)?;

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use orrery_model::base::collect::Collect;
 use orrery_model::kaas::cluster::GroupOffsets;
 use orrery_model::kaas::offsets::OffsetsFile;
 use orrery_model::protocol::event::PartitionOffset;
@@ -65,10 +66,10 @@ pub fn stored_offsets(simulation: &Simulation, group: &str) -> Option<BTreeMap<S
         return Some(
             offsets
                 .filter_map(|at| Some((format!("{}/{}", at.topic, at.partition), at.offset?)))
-                .collect(),
+                .into_map(),
         );
     };
     let file = kaas.offsets_file(group).transpose().ok()?;
     let offsets = file.into_iter().flat_map(|file| file.offsets);
-    Some(offsets.map(|committed| (committed.key, committed.offset)).collect())
+    Some(offsets.map(|committed| (committed.key, committed.offset)).into_map())
 }

@@ -2,6 +2,7 @@
 
 use orrery_model::base::json::Json;
 use orrery_model::base::names::natural_key;
+use orrery_model::base::sort::Sort;
 use orrery_model::base::time::Millis;
 use serde::{Deserialize, Serialize};
 
@@ -30,7 +31,7 @@ impl RollingRestart {
         mut at: Millis,
         mut running: Vec<Id>,
     ) -> Vec<(Id, [Millis; 2])> {
-        running.sort_by_key(|id| natural_key(id.as_ref()));
+        running.order_by_key(|id| natural_key(id.as_ref()));
         let [down, pause] = [&self.downtime_ms, &self.pause_ms]
             .map(|ms| ms.as_ref().map_or(RESTART_STEP_MS, |ms| ms.0.into()));
         let restart = |id| {

@@ -1,5 +1,6 @@
 //! Parses single steps for a cluster that is driven interactively.
 
+use orrery_model::base::collect::Collect;
 use orrery_model::base::json::Json;
 use orrery_model::base::messages::Message;
 use orrery_model::client;
@@ -52,7 +53,7 @@ impl StepParser {
         self.context.topics = topics
             .into_iter()
             .map(|(name, partitions)| (name.as_ref().to_owned(), partitions))
-            .collect();
+            .into_map();
     }
 
     /// Lets later steps refer to a request that was sent. Does nothing if it has no name.

@@ -4,6 +4,7 @@ use std::fmt::{self, Display};
 
 use indexmap::IndexMap;
 use orrery_model::base::json::{Json, Kind, Member, Pos, quoted};
+use orrery_model::base::sort::Sort;
 use orrery_model::protocol::version::Version;
 use serde_json::Value;
 
@@ -101,7 +102,7 @@ fn remove_duplicates(json: &mut Json) {
                 remove_duplicates(&mut field.value);
             }
             let mut keys: Vec<_> = fields.iter().map(|field| &field.key).collect();
-            keys.sort();
+            keys.order();
             keys.dedup();
             if keys.len() == fields.len() {
                 return;

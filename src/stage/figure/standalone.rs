@@ -5,6 +5,7 @@ use std::sync::Arc;
 use orrery_measure::deployment::DeploymentComparison;
 use orrery_measure::ownership::Ownership;
 use orrery_model::base::cast::u64_of;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::duration;
 use orrery_model::base::error::ModelError;
 use orrery_model::base::messages::Message;
@@ -81,7 +82,7 @@ pub fn of_scenario(scenario: Scenario, options: &Options) -> Result<String, Mess
                     .take(playback.events_before(last.unwrap_or_default()))
                     .filter_map(|event| event.group.clone()),
             )
-            .collect()
+            .into_set()
     };
     let changes = playback.assignments();
     let (changes, _) =

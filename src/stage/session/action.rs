@@ -5,6 +5,7 @@ use std::mem::discriminant;
 use std::sync::Arc;
 
 use orrery_model::base::cast::usize_of;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::json::Json;
 use orrery_model::base::time::Millis;
 use orrery_model::kaas::cluster::ASSIGNMENT;
@@ -230,7 +231,7 @@ impl ActionKind {
     }
 
     fn of_starts(starts: &[&Start]) -> Self {
-        let groups: BTreeSet<_> = starts.iter().map(|start| start.group.0.as_str()).collect();
+        let groups: BTreeSet<_> = starts.iter().map(|start| start.group.0.as_str()).into_set();
         let count = |start: &&Start| start.count.as_ref().map_or(1, |count| count.0);
         match groups.first() {
             Some(&group) if groups.len() == 1 => Self::AddConsumers {

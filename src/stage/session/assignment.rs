@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use orrery_model::base::json::{JsonError, Pos};
 use orrery_model::base::names::likely;
+use orrery_model::base::sort::Sort;
 use orrery_model::kaas::assignment::Assignment;
 use orrery_model::kaas::cluster::ASSIGNMENT;
 use orrery_model::protocol::event::RejectionReason;
@@ -105,7 +106,7 @@ fn unknown_brokers(scene: &Scene, file: &Assignment, text: &str) -> Vec<UnknownB
         seen.and_modify(|own: &mut UnknownBroker| own.others += 1).or_insert_with(first);
     }
     let mut unknown = Vec::from_iter(unknown.into_values());
-    unknown.sort_by_key(|own| own.at);
+    unknown.order_by_key(|own| own.at);
     unknown
 }
 

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use orrery_model::base::collect::Collect;
 use orrery_model::client::{Consumer, State};
 use orrery_model::protocol::event::{Cause, Event, EventKind};
 use orrery_model::sim::Simulation;
@@ -25,7 +26,7 @@ impl Census {
         let statuses = status::consumers(now);
         let effects =
             statuses.iter().map(|(group, statuses)| (group.clone(), effect(statuses, before, now)));
-        Self { effects: effects.collect(), statuses, removed: removed_members(events) }
+        Self { effects: effects.into_map(), statuses, removed: removed_members(events) }
     }
 
     /// The census after further events that leave the coordinators as they are. `None` if one of
@@ -41,7 +42,7 @@ impl Census {
         }
         let mut next = self.clone();
         next.removed += removed_members(events);
-        let groups: BTreeSet<_> = events.iter().filter_map(|event| event.group.as_ref()).collect();
+        let groups: BTreeSet<_> = events.iter().filter_map(|event| event.group.as_ref()).into_set();
         for group in groups {
             if let Some(statuses) = next.statuses.get_mut(group) {
                 let consumers = statuses.iter().filter_map(|status| now.clients().get(&status.id));

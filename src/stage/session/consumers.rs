@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use orrery_model::base::cast::{u64_of, usize_of};
+use orrery_model::base::collect::Collect;
 use orrery_model::base::error::ModelError;
 use orrery_model::base::limits::{CLIENTS_MAX, within};
 use orrery_model::client::{Command, Consumer, GroupProtocol, Settings, State, numbered};
@@ -32,7 +33,7 @@ impl Session {
         // Take the ids in use from the end of the run, so that a new consumer does not get an id
         // that a later action uses.
         let clients = self.primary().playback.last_state().clients().iter();
-        let mut taken: BTreeSet<String> = clients.map(|(id, _)| id.to_string()).collect();
+        let mut taken: BTreeSet<String> = clients.map(|(id, _)| id.to_string()).into_set();
         let total = u64_of(taken.len()) + u64_of(groups.len()) * u64::from(count);
         within("consumers", total, CLIENTS_MAX)?;
         let mut steps = Vec::new();

@@ -6,6 +6,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use orrery_model::base::sort::Sort;
 use orrery_model::base::time::Millis;
 use orrery_model::protocol::api::consumer_group::MemberState;
 use orrery_model::protocol::api::{ApiKey, ErrorCode};
@@ -82,7 +83,7 @@ impl Session {
         let gap = |found: &Difference| Some(found.kaas?.abs_diff(found.kafka?));
         let mut differences: Vec<_> =
             differences.filter(|found| gap(found).is_none_or(|gap| gap >= TOLERANCE_MS)).collect();
-        differences.sort_by_key(|found| (found.at, found.milestone));
+        differences.order_by_key(|found| (found.at, found.milestone));
         let mut differences = differences.into_iter();
         let mut earliest = differences.next()?;
         if gap(&earliest).is_some() {

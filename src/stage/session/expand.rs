@@ -4,10 +4,12 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use orrery_model::base::cast::usize_of;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::error::ModelError;
 use orrery_model::base::json::Json;
 use orrery_model::base::limits::{BROKERS_MAX, within};
 use orrery_model::base::messages::Message;
+use orrery_model::base::sort::Sort;
 use orrery_model::client::GroupProtocol;
 use orrery_model::kaas::cluster::Cluster;
 use orrery_model::kaas::command::{Clock, Command};
@@ -78,7 +80,7 @@ impl Session {
             }
             Edit::AddConsumers { group, count, settings } => {
                 return self.start_consumers(
-                    &BTreeSet::from([group]),
+                    &[group].into_set(),
                     *count,
                     settings.as_deref(),
                     None,
@@ -199,7 +201,7 @@ impl Session {
     /// The registered brokers, by node id.
     pub fn brokers(&self) -> Vec<Arc<str>> {
         let mut brokers = self.primary().simulation().cluster().all_brokers();
-        brokers.sort_by_cached_key(crate::broker_order);
+        brokers.order_by_cached_key(crate::broker_order);
         brokers
     }
 
@@ -273,5 +275,5 @@ impl Session {
 }
 
 fn distinct(groups: &[Arc<str>]) -> BTreeSet<&Arc<str>> {
-    groups.iter().collect()
+    groups.iter().into_set()
 }

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use orrery_model::base::cast::{u64_of, usize_of};
+use orrery_model::base::collect::Collect;
 use orrery_model::base::json::Json;
 use orrery_model::base::limits::within;
 use orrery_model::base::time::Millis;
@@ -158,7 +159,7 @@ impl Session {
         let run = self.primary();
         let all = &run.playback.scenario().steps;
         let rejected = run.playback.rejected_steps().iter();
-        let rejected: BTreeSet<_> = rejected.map(|(step, _)| usize_of(*step)).collect();
+        let rejected: BTreeSet<_> = rejected.map(|(step, _)| usize_of(*step)).into_set();
         let setup = run.projection.steps.first().map_or(all.len(), |steps| steps.start);
         let mut marked: Vec<_> = all.iter().take(setup).map(|step| step.source.clone()).collect();
         for (index, (action, steps)) in self.actions().iter().zip(&run.projection.steps).enumerate()

@@ -3,7 +3,9 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use orrery_model::base::collect::Collect;
 use orrery_model::base::json::Json;
+use orrery_model::base::sort::Sort;
 use orrery_model::base::time::Millis;
 use orrery_model::kaas::command::{Clock, Setup};
 use orrery_model::kafka::cluster as kafka;
@@ -48,7 +50,7 @@ impl Origin {
             head.setup.brokers = brokers.iter().map(ToString::to_string).collect();
         }
         let topics = start.cluster().partition_counts().iter();
-        head.setup.topics = Some(topics.map(|(name, count)| (name.to_string(), *count)).collect());
+        head.setup.topics = Some(topics.map(|(name, count)| (name.to_string(), *count)).into_map());
         Ok(Self { source, head, start, steps: Vec::new(), actions: Vec::new() })
     }
 
@@ -58,7 +60,7 @@ impl Origin {
             .filter(|steps| steps.iter().any(is_command))
             .map(|steps| Action::new(steps.first().map_or(0, time_of), steps, false))
             .collect();
-        actions.sort_by_key(|action| action.at);
+        actions.order_by_key(|action| action.at);
         Self { steps, actions, ..self }
     }
 

@@ -4,14 +4,14 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use orrery_model::base::cast::usize_of;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::cluster::Cluster;
 use orrery_model::kaas::command::Clock;
 use orrery_model::protocol::event::{EventKind, RejectionReason};
 use orrery_model::protocol::group::GroupState;
-use orrery_model::sim::Simulation;
-use orrery_model::sim::System;
+use orrery_model::sim::{Simulation, System};
 use orrery_scenario::Flavor;
 
 use super::action::is_mode_switch;
@@ -205,7 +205,7 @@ fn reconciling(run: &Run) -> usize {
         .recent_events()
         .iter()
         .filter(|event| matches!(event.what, EventKind::GroupEpochBumped { .. }));
-    let mut groups: BTreeSet<_> = changes.filter_map(|event| event.group.as_deref()).collect();
+    let mut groups: BTreeSet<_> = changes.filter_map(|event| event.group.as_deref()).into_set();
     let cluster = run.simulation().cluster();
     groups.retain(|group| cluster.group_state(group).is_some_and(GroupState::awaits_target));
     groups.len()

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::mem::discriminant;
 use std::sync::Arc;
 
+use orrery_model::base::collect::Collect;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::command::Clock;
 use orrery_model::protocol::event::EventKind;
@@ -76,12 +77,7 @@ impl<'r> Brokers<'r> {
             System::Kaas(_) => Vec::new(),
             System::Kafka(cluster) => cluster.offsets_leaders().to_vec(),
         };
-        Self {
-            run,
-            position: 0,
-            running: BTreeSet::from_iter(start.cluster().live_brokers()),
-            leaders,
-        }
+        Self { run, position: 0, running: start.cluster().live_brokers().into_set(), leaders }
     }
 
     /// Whether a broker stopped between two positions, and no other has taken over yet.

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use orrery_model::base::collect::Collect;
 use orrery_model::base::time::Millis;
 use orrery_model::client::State;
 use orrery_model::protocol::group::GroupState;
@@ -35,7 +36,7 @@ pub(super) fn of_group(
         .iter()
         .filter_map(|status| now.clients().get(&status.id))
         .map(|client| client.settings().client_id.as_ref().unwrap_or(client.id()))
-        .collect();
+        .into_set();
     let members = current.members.into_iter();
     let real = members.filter(|(client_id, _)| !simulated.contains(client_id));
     let statuses = Vec::from_iter(real.map(|(_, status)| match stopped.get(&status.id) {

@@ -6,8 +6,10 @@ use std::sync::{Arc, OnceLock};
 use orrery_measure::ownership::Ownership;
 use orrery_measure::ownership::disruption::Disruption;
 use orrery_model::base::cast::usize_of;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
+use orrery_model::base::sort::Sort;
 use orrery_model::base::time::Millis;
 use orrery_model::client::Impact;
 use orrery_model::protocol::api::is_failure;
@@ -237,7 +239,7 @@ impl Run {
             .filter_map(|(step, reason)| Some((self.action_of_step(*step)?, reason.clone())))
             .chain(self.projection.invalid.iter().cloned())
             .collect();
-        skipped.sort_by_key(|(action, _)| *action);
+        skipped.order_by_key(|(action, _)| *action);
         skipped.dedup_by_key(|(action, _)| *action);
         skipped
     }
@@ -286,7 +288,7 @@ impl Run {
 
     /// Who has owned each group's partitions during the whole run.
     pub(super) fn histories(&self) -> &BTreeMap<Arc<str>, Ownership> {
-        let of_groups = || Ownership::of_groups(self.playback.last_state(), |_| true).collect();
+        let of_groups = || Ownership::of_groups(self.playback.last_state(), |_| true).into_map();
         self.histories.get_or_init(of_groups)
     }
 

@@ -8,6 +8,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use orrery_model::base::cast::usize_of;
+use orrery_model::base::collect::Collect;
+use orrery_model::base::sort::Sort;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::cluster::{self as kaas, ASSIGNMENT};
 use orrery_model::kaas::ownership::{Tier, View};
@@ -202,7 +204,7 @@ impl Scene {
     }
 
     fn sort_brokers(&mut self) {
-        self.brokers.sort_by_cached_key(|broker| broker_order(&broker.id));
+        self.brokers.order_by_cached_key(|broker| broker_order(&broker.id));
     }
 
     /// Looks up a group.
@@ -340,7 +342,7 @@ impl Scene {
     fn distribute(&mut self) {
         let brokers = self.brokers.iter_mut();
         let mut brokers: BTreeMap<_, _> =
-            brokers.map(|broker| (broker.id.clone(), broker)).collect();
+            brokers.map(|broker| (broker.id.clone(), broker)).into_map();
         let (moved, stayed): (Vec<_>, Vec<_>) =
             self.groups.iter().enumerate().partition(|(_, group)| group.moved);
         self.moved = moved.len();
@@ -453,7 +455,7 @@ impl SceneGroup {
 pub(super) fn known_groups(system: &System, events: &[Event]) -> BTreeSet<Arc<str>> {
     let mut groups = system.cluster().all_groups();
     let unlisted = events.iter().filter_map(existence).filter(|(id, _)| !groups.contains(*id));
-    let unlisted = BTreeMap::from_iter(unlisted).into_iter();
+    let unlisted = unlisted.into_map().into_iter();
     groups.extend(unlisted.filter(|(_, exists)| *exists).map(|(id, _)| id.into()));
     groups
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use orrery_model::base::collect::grouped;
+use orrery_model::base::collect::{Collect, grouped};
 use orrery_model::client::{Consumer, State};
 use orrery_model::sim::{Simulation, System};
 
@@ -39,7 +39,7 @@ pub fn consumers(simulation: &Simulation) -> ByGroup {
     let groups = grouped(consumers).into_iter();
     groups
         .map(|(group, consumers)| (group.clone(), of_group(simulation.system(), group, consumers)))
-        .collect()
+        .into_map()
 }
 
 pub(super) fn of_group<'c>(

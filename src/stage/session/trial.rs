@@ -1,6 +1,5 @@
 //! A session's last action with one group's consumers varied. The cluster first comes to rest under that variation.
 
-use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 use std::sync::Arc;
 
@@ -8,6 +7,7 @@ use orrery_measure::deployment::Deployment;
 use orrery_measure::experiment::{Assumption, Trace, opposite_variation, rest};
 use orrery_measure::ownership::Ownership;
 use orrery_model::base::cast::u64_of;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::json::Json;
 use orrery_model::base::time::Millis;
 use orrery_scenario::Variation;
@@ -52,7 +52,7 @@ impl<'a> Trial<'a> {
         let ids = |is_own: bool| {
             let steps = session.actions().iter().flat_map(|action| &action.steps);
             let starts = steps.filter(|step| is_start(step) && starts_in(step, group) == is_own);
-            BTreeSet::from_iter(starts.filter_map(|step| text_of(step, "id")))
+            starts.filter_map(|step| text_of(step, "id")).into_set()
         };
         let (members, others) = (ids(true), ids(false));
         let is_kept = |step: &&Json| {

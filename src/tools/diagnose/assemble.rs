@@ -7,6 +7,8 @@ use std::num::NonZeroU32;
 use orrery_input::log::{Fault, Field, GROUPS_MAX, Kind, Program, Setting, Signal, client_of};
 use orrery_measure::answer::Costs;
 use orrery_model::base::cast::{u64_of, usize_of};
+use orrery_model::base::collect::Collect;
+use orrery_model::base::sort::Sort;
 use orrery_model::protocol::api::offsets_topic::{OFFSETS_PARTITIONS, partition_for};
 
 use super::activity::{Activity, has_recovered};
@@ -237,7 +239,7 @@ fn share_partition_faults<'a>(groups: &mut Groups<'a>, cluster: &Cluster<'a>) {
             id.and_then(|id| faults.get(&logged.or(Some(partition_for(id, count).into()))))
         {
             group.entries.extend(faults);
-            group.entries.sort_by_key(|entry| entry.id);
+            group.entries.order_by_key(|entry| entry.id);
         }
     }
 }
@@ -249,7 +251,7 @@ fn drop_repeats_without_group(groups: &mut Groups<'_>) {
     let causes: BTreeSet<_> = named
         .filter(|finding| finding.affects_whole_group())
         .map(|finding| finding.cause)
-        .collect();
+        .into_set();
     let starts: Vec<_> = groups
         .values()
         .filter(|group| group.id.is_some())
@@ -284,7 +286,7 @@ fn ranked<'g, 'a>(groups: &'g Groups<'a>) -> Vec<(&'g Group<'a>, &'g Finding<'a>
         .values()
         .flat_map(|group| group.findings.iter().map(move |finding| (group, finding)))
         .collect();
-    findings.sort_by_cached_key(|(group, finding)| {
+    findings.order_by_cached_key(|(group, finding)| {
         (finding.rank(), group.id.is_none(), Reverse(occurrences(finding)))
     });
     findings
@@ -377,9 +379,9 @@ fn select<'e, 'a>(entries: &'e [Entry<'a>], repeats: usize) -> impl Iterator<Ite
         (*seen.entry(entry.pattern.text).and_modify(|count| *count += 1).or_insert(0), entry)
     });
     let mut selected: Vec<_> = numbered.filter(|(repeat, _)| *repeat < repeats).collect();
-    selected.sort_by_key(|(repeat, entry)| (*repeat, entry.id));
+    selected.order_by_key(|(repeat, entry)| (*repeat, entry.id));
     selected.truncate(LINES_MAX);
-    selected.sort_by_key(|(_, entry)| entry.id);
+    selected.order_by_key(|(_, entry)| entry.id);
     selected.into_iter().map(|(_, entry)| entry)
 }
 
@@ -391,10 +393,10 @@ fn folded_timeline(
     let mut rows: Vec<_> = groups.values().flat_map(fold).collect();
     if rows.len() > TIMELINE_MAX {
         notes.push(Note::TimelineCut { shown: u64_of(TIMELINE_MAX), events: u64_of(rows.len()) });
-        rows.sort_by_key(|(role, entry)| (*role, entry.id));
+        rows.order_by_key(|(role, entry)| (*role, entry.id));
         rows.truncate(TIMELINE_MAX);
     }
-    rows.sort_by_key(|(_, entry)| entry.id);
+    rows.order_by_key(|(_, entry)| entry.id);
     rows.iter().map(|(role, entry)| timeline_entry(*role, entry, names)).collect()
 }
 

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use orrery_input::log::{Field, OFFSET_KEEPERS, Program, Setting, Settings, Signal, client_of};
+use orrery_model::base::collect::Collect;
 use orrery_scenario::Flavor;
 
 use super::Confidence;
@@ -35,7 +36,7 @@ pub(super) fn collect<'a>(
     let lines = || finding.evidence.iter().chain(&finding.consequences);
     // A shortened member id would get a pseudonym of its own.
     let shortens = !names.redacts;
-    let errors: BTreeSet<_> = lines().filter_map(|entry| entry.signal().error_code()).collect();
+    let errors: BTreeSet<_> = lines().filter_map(|entry| entry.signal().error_code()).into_set();
     let max_poll_interval_ms =
         logged(Signal::PollTimeout, Field::Limit).or_else(|| set(Setting::MaxPollInterval));
     Facts {

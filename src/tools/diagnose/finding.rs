@@ -7,6 +7,7 @@ use orrery_input::settings::RefusedValue;
 use orrery_input::tables::OffsetsPartition;
 use orrery_measure::answer::{Stage, Urgency};
 use orrery_model::base::cast::u64_of;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::duration;
 use orrery_model::base::messages::{Key, Message};
 
@@ -162,7 +163,7 @@ impl<'a> Finding<'a> {
         let client = |line: &Entry<'a>| line.event.client().or_else(|| client_of(line.member?));
         let has_ids = self.evidence.iter().any(|line| client(line).is_some());
         let name = |line: &Entry<'a>| if has_ids { client(line) } else { line.member };
-        let all = BTreeSet::from_iter(self.evidence.iter().filter_map(name));
+        let all = self.evidence.iter().filter_map(name).into_set();
         let own = self.evidence.iter().find(|line| Some(line.id) == first);
         let writer = self.evidence.first()?.writer();
         let is_near = |line: &&Entry<'_>| !line.is_from_broker() && line.writer() == writer;
@@ -211,7 +212,7 @@ impl<'a> Finding<'a> {
         let failures = self.evidence.iter().filter(|entry| {
             matches!(entry.signal(), Signal::Undeserializable | Signal::RecordFailed)
         });
-        let mut records = BTreeSet::from_iter(failures.filter_map(Entry::record));
+        let mut records = failures.filter_map(Entry::record).into_set();
         records.pop_first().filter(|_| records.is_empty())
     }
 

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use orrery_input::log::{DAY_MS, Kind, Setting, Settings, Signal};
+use orrery_model::base::sort::Sort;
 
 use super::Role;
 use super::finding::Finding;
@@ -108,7 +109,7 @@ impl<'a> Group<'a> {
         let all = signals.iter().flat_map(|signal| self.index.of(*signal));
         let mut open: Vec<_> =
             all.filter(|entry| !self.roles.contains_key(&entry.id)).copied().collect();
-        open.sort_by_key(|entry| entry.id);
+        open.order_by_key(|entry| entry.id);
         open
     }
 
@@ -117,7 +118,7 @@ impl<'a> Group<'a> {
         if finding.evidence.is_empty() && finding.quotes.is_empty() {
             return;
         }
-        finding.evidence.sort_by_key(|entry| entry.id);
+        finding.evidence.order_by_key(|entry| entry.id);
         finding.evidence.dedup_by_key(|entry| entry.id);
         self.roles.extend(
             finding.consequences.iter().map(|entry| (entry.id, (Role::Consequence, self.rule))),

@@ -3,11 +3,11 @@
 //! Every name and line in them has passed through `Names`, so it is already masked or redacted.
 
 use std::borrow::Cow;
-use std::collections::BTreeSet;
 
 use orrery_analysis::problem::{Problem, Standing};
 use orrery_measure::answer::{Command, Costs, Target};
 use orrery_model::base::cast::u64_of;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Message;
 use orrery_scenario::Flavor;
 
@@ -65,7 +65,7 @@ impl Investigation {
     /// The number of groups that have a cause.
     pub(crate) fn affected_groups(&self) -> u64 {
         let groups = self.causes.iter().map(|found| &found.diagnosis.group_id);
-        u64_of(BTreeSet::from_iter(groups).len())
+        u64_of(groups.into_set().len())
     }
 
     /// The files that were read whole and have nothing known.

@@ -4,6 +4,7 @@ use std::cmp::Reverse;
 
 use orrery_input::log::{Field, Tally, Timestamp};
 use orrery_model::base::duration::seconds;
+use orrery_model::base::sort::Sort;
 
 use super::group::Group;
 use super::names::Names;
@@ -23,7 +24,7 @@ pub(super) fn of_groups<'g, 'a: 'g>(
     for group in groups {
         let mut of_role = Vec::from_iter(&group.remarks);
         of_role.retain(|((kind, ..), _)| kind.role() == role);
-        of_role.sort_by_key(|((kind, ..), lines)| (*kind, Reverse(lines.count), lines.first.id));
+        of_role.order_by_key(|((kind, ..), lines)| (*kind, Reverse(lines.count), lines.first.id));
         for ((kind, code, _), lines) in of_role {
             let error = code.and(lines.first.error);
             let times = lines.first.record_time.zip(lines.last.record_time);
@@ -52,7 +53,7 @@ pub(super) fn of_tallies<'t>(
     names: &mut Names<'_>,
 ) -> Vec<(RemarkKind, Remark)> {
     let mut tallies = Vec::from_iter(tallies);
-    tallies.sort_by_key(|tally| (Reverse(tally.count), tally.example.file, tally.example.order));
+    tallies.order_by_key(|tally| (Reverse(tally.count), tally.example.file, tally.example.order));
     let remarks = tallies.into_iter().take(TEMPLATES_SHOWN).map(|tally| Remark {
         group_id: names.optional(Field::Group, tally.example.get(Field::Group)),
         error: tally.example.error.map(|error| error.name),

@@ -7,6 +7,7 @@ use orrery_measure::answer::{Amount, Cost, Costs, Metric, value};
 use orrery_model::base::cast::{u64_of, usize_of};
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::first_few;
+use orrery_model::base::sort::Sort;
 
 use crate::keys;
 use crate::names::Names;
@@ -37,7 +38,7 @@ pub(super) fn rows(entries: &[Entry<'_>], names: &mut Names<'_>) -> Costs {
     let is_one_group = consumers
         .iter()
         .all(|one| consumers.first().is_some_and(|first| first.line.group == one.line.group));
-    consumers.sort_by_key(|consumer| consumer.count != Some(0));
+    consumers.order_by_key(|consumer| consumer.count != Some(0));
     for consumer in consumers.iter().take(CONSUMERS_MAX) {
         let line = &consumer.line;
         let is_named_twice =

@@ -12,6 +12,7 @@ use orrery_input::copy::Extras;
 use orrery_input::tables::{NamedText, Tables};
 use orrery_measure::answer::Answer;
 use orrery_model::base::collect::grouped;
+use orrery_model::base::sort::Sort;
 
 use crate::inputs::Inputs;
 
@@ -93,10 +94,10 @@ pub(crate) fn of_tables(inputs: &Inputs) -> (Vec<NamedText<'static>>, Vec<Answer
             .into_iter()
             .filter_map(|(path, texts)| Some((path, Tables::find_texts(texts)?.ok()?)));
         let mut parts = Vec::from_iter(parts);
-        parts.sort_by_key(|(path, _)| *path);
+        parts.order_by_key(|(path, _)| *path);
         if by_cluster(&parts, snapshot).len() < 2 {
             let mut ids = Vec::from_iter(parts.iter().flat_map(described));
-            ids.sort();
+            ids.order();
             let is_dated = |(_, (_, extras)): &Part<'_>| extras.time.is_some();
             if ids.is_sorted_by(|one, next| one < next)
                 && parts.iter().filter(|part| is_dated(part)).count() < 2

@@ -15,6 +15,7 @@ use orrery_input::copy::Extras;
 use orrery_input::tables::{Location, TableError, Tables};
 use orrery_measure::answer::{Answer, Target};
 use orrery_model::base::cast::usize_of;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Message;
 
 use super::finding::{Finding, Quote};
@@ -57,7 +58,7 @@ impl VolumeState {
         let on_unready_brokers: BTreeSet<_> = groups
             .filter(|group| group.coordinator.as_deref().is_some_and(is_unready))
             .map(|group| &group.group_id)
-            .collect();
+            .into_set();
         for finding in report.findings.iter().filter(|finding| {
             finding.kind.suspects_freeze() || finding.kind == registry::ENTRY_NAMES_DEAD_BROKER
         }) {
@@ -83,7 +84,7 @@ impl VolumeState {
                 .groups
                 .into_iter()
                 .filter_map(|group| Some((group.group_id, group.coordinator?)))
-                .collect(),
+                .into_map(),
             outages,
         }
     }

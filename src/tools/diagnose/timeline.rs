@@ -4,6 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::{Deref, RangeInclusive};
 
 use orrery_input::log::{DAY_MS, Event, Field, Program, Setting, Signal, Store};
+use orrery_model::base::collect::Collect;
+use orrery_model::base::sort::Sort;
 
 /// An event in the merged timeline.
 #[derive(Clone, Copy)]
@@ -165,14 +167,14 @@ pub(super) fn merge(store: &Store) -> Vec<Entry<'_>> {
     if !entries.iter().all(|entry| entry.is_mention()) {
         entries.retain(|entry| !entry.is_mention());
     }
-    entries.sort_by_key(|entry| (entry.file, entry.line, entry.order));
+    entries.order_by_key(|entry| (entry.file, entry.line, entry.order));
     let dated = entries.iter().filter_map(|entry| entry.record_time).filter(|time| time.has_date);
     let start = dated.map(|time| time.ms).min().unwrap_or(0);
     for file in entries.chunk_by_mut(|one, next| one.file == next.file) {
         set_times(file, start);
     }
     infer_groups(&mut entries, store);
-    entries.sort_by_key(|entry| entry.at);
+    entries.order_by_key(|entry| entry.at);
     let mut members = BTreeMap::new();
     for (id, entry) in entries.iter_mut().enumerate() {
         entry.id = id;
@@ -251,7 +253,7 @@ fn infer_groups<'a>(entries: &mut [Entry<'a>], store: &'a Store) {
         .filter(|entry| !entry.is_from_broker() && entry.group.is_some())
         .filter(|entry| entry.client().is_some())
         .map(|entry| entry.process_key())
-        .collect();
+        .into_set();
     let mut previous: Option<Entry<'a>> = None;
     for entry in entries {
         let is_client = !entry.is_from_broker();

@@ -1,8 +1,8 @@
 //! Which rule gave each line its role, for maintainers and tests.
 
-use std::collections::BTreeMap;
-
 use orrery_input::log::Signal;
+use orrery_model::base::collect::Collect;
+use orrery_model::base::sort::Sort;
 
 use crate::finding::Quote;
 use crate::incident::Cause;
@@ -32,10 +32,14 @@ impl Inputs {
         let cluster = assemble::cluster(self, &entries);
         let mut lines = Vec::new();
         for group in assemble::judged(self, &entries, &cluster, &snapshots).values() {
-            let causes = BTreeMap::from_iter(group.findings.iter().flat_map(|finding| {
-                let entries = finding.consequences.iter().chain(&finding.evidence);
-                entries.map(|entry| (entry.id, finding.cause))
-            }));
+            let causes = group
+                .findings
+                .iter()
+                .flat_map(|finding| {
+                    let entries = finding.consequences.iter().chain(&finding.evidence);
+                    entries.map(|entry| (entry.id, finding.cause))
+                })
+                .into_map();
             lines.extend(group.entries.iter().map(|entry| TracedLine {
                 file: entry.file,
                 line: entry.line,
@@ -49,7 +53,7 @@ impl Inputs {
                 lines.extend(quotes.filter_map(|quote| setting(quote, finding.cause)));
             }
         }
-        lines.sort_by_key(|line| (line.file, line.line));
+        lines.order_by_key(|line| (line.file, line.line));
         lines
     }
 }

@@ -7,6 +7,7 @@ use orrery_analysis::judge::{Condition, judge};
 use orrery_input::log::{Program, Signal, Store};
 use orrery_measure::answer::GateStatus;
 use orrery_model::base::cast::u64_of;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Message;
 
 use super::headline::Headline;
@@ -184,7 +185,7 @@ fn shared_expiry(entries: &[Entry<'_>]) -> Option<Note> {
     let expired: Vec<_> =
         entries.iter().filter(|entry| entry.signal() == Signal::SessionExpired).collect();
     expired.chunk_by(|one, next| next.at - one.at <= 3_000).find_map(|run| {
-        let groups: BTreeSet<_> = run.iter().filter_map(|entry| entry.group).collect();
+        let groups: BTreeSet<_> = run.iter().filter_map(|entry| entry.group).into_set();
         let (time, groups) = (run.first()?.time?, u64_of(groups.len()));
         (groups > 1).then_some(Note::SharedExpiry { time, groups })
     })

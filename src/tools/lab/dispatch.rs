@@ -5,6 +5,7 @@ use std::mem;
 
 use kafka_protocol::messages::ApiKey;
 use orrery_model::base::cast::u64_of;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::duration;
 use orrery_model::base::json::{quoted, shortened};
 use orrery_model::base::messages::Message;
@@ -209,7 +210,7 @@ impl Lab {
         let waiting = appended
             .into_iter()
             .flat_map(|key| self.fetching.range((key.clone(), 0)..=(key, ConnectionId::MAX)));
-        let woken: BTreeSet<_> = waiting.map(|(_, id)| *id).collect();
+        let woken: BTreeSet<_> = waiting.map(|(_, id)| *id).into_set();
         for id in woken {
             self.resume(id);
         }

@@ -5,6 +5,8 @@ use std::sync::Arc;
 
 use kafka_protocol::ResponseError;
 use orrery_model::base::cast::usize_of;
+use orrery_model::base::collect::Collect;
+use orrery_model::base::sort::Sort;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::protocol::api::consumer_group::TopicId;
 use orrery_model::protocol::api::node_id;
@@ -78,8 +80,8 @@ impl Topology {
         let live = system.cluster().live_brokers();
         let broker = |id: Arc<str>| Broker { node_id: node(&id), up: live.contains(&id), id };
         self.brokers = system.cluster().all_brokers().into_iter().map(broker).collect();
-        self.brokers.sort_by_key(|broker| broker.node_id);
-        self.unfenced = live.iter().map(|id| node(id)).collect();
+        self.brokers.order_by_key(|broker| broker.node_id);
+        self.unfenced = live.iter().map(|id| node(id)).into_set();
         // Every broker accepts topic changes, so any running one will do.
         self.controller = self.unfenced.first().copied().unwrap_or(-1);
         self.topics.clear();

@@ -13,6 +13,7 @@ use orrery_model::assignor::Partition;
 use orrery_model::base::collect::grouped;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::natural_key;
+use orrery_model::base::sort::Sort;
 use orrery_model::protocol::api::consumer_group::GroupType;
 use orrery_model::protocol::group::GroupState::{
     Assigning, CompletingRebalance, Empty, PreparingRebalance, Reconciling, Stable,
@@ -96,7 +97,7 @@ fn partitions(group: &Group) -> Vec<PartitionState> {
         })
     });
     let mut partitions: Vec<_> = rows.collect();
-    partitions.sort_by(|one, other| one.partition.cmp(&other.partition));
+    partitions.order_by(|one, other| one.partition.cmp(&other.partition));
     partitions
 }
 
@@ -104,9 +105,9 @@ fn partitions(group: &Group) -> Vec<PartitionState> {
 fn members(group: &Group) -> Vec<(Member, Option<u64>)> {
     let lags = group.offsets.iter().filter_map(|row| Some((row.member.as_ref()?, row.lag?)));
     let mut lags = grouped(lags);
-    lags.sort_by(|one, other| one.0.cmp(other.0));
+    lags.order_by(|one, other| one.0.cmp(other.0));
     let mut members = group.members();
-    members.sort_by_cached_key(|member| natural_key(&member.id));
+    members.order_by_cached_key(|member| natural_key(&member.id));
     let card = |member: orrery_input::tables::Member| {
         let index = lags.binary_search_by(|(id, _)| (*id).cmp(&member.id)).ok();
         let lag =
@@ -142,9 +143,9 @@ fn keep_largest<T>(items: &mut Vec<T>, rows: usize, lag: fn(&T) -> Option<u64>) 
         return Vec::new();
     }
     let mut numbered: Vec<_> = items.drain(..).enumerate().collect();
-    numbered.sort_by_cached_key(|(_, item)| Reverse(lag(item)));
+    numbered.order_by_cached_key(|(_, item)| Reverse(lag(item)));
     let others = numbered.split_off(rows - 1);
-    numbered.sort_by_key(|(index, _)| *index);
+    numbered.order_by_key(|(index, _)| *index);
     items.extend(numbered.into_iter().map(|(_, item)| item));
     others.into_iter().map(|(_, item)| item).collect()
 }

@@ -11,10 +11,11 @@ use orrery_figure::timeline::{AXIS_HEIGHT, TimeScale, key};
 use orrery_figure::{Figure, Frame, Subject};
 use orrery_input::log::{DAY_MS, Signal, Timestamp};
 use orrery_model::base::cast::u64_of;
-use orrery_model::base::collect::grouped;
+use orrery_model::base::collect::{Collect, grouped};
 use orrery_model::base::duration::{approximate, seconds};
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
+use orrery_model::base::sort::Sort;
 
 use crate::keys;
 
@@ -84,14 +85,14 @@ pub fn draw_activity(frame: Frame, activity: &Activity) -> Option<Figure> {
         (lane, Vec::from_iter(lane.periods.iter().filter(is_shown)))
     }));
     lanes.retain(|(_, periods)| periods.iter().any(|one| one.state != State::Unknown));
-    lanes.sort_by_cached_key(|(lane, periods)| {
+    lanes.order_by_cached_key(|(lane, periods)| {
         let worst = periods.iter().map(|one| one.state).max();
         let rank = (lane.has_timer, lane.name.is_none(), worst);
         (Reverse(rank), periods.first().map(|one| one.from))
     });
     let most = LANES_MAX - usize::from(activity.timer.is_some());
     let omitted = lanes.drain(most.min(lanes.len())..).count();
-    lanes.sort_by_key(|(lane, _)| lane.name.is_none());
+    lanes.order_by_key(|(lane, _)| lane.name.is_none());
     let named = Vec::from_iter(lanes.iter().flat_map(|(_, periods)| partitions(frame, periods)));
     let mut lists = lanes.iter().flat_map(|(_, periods)| periods).flat_map(|one| &one.partitions);
     let is_split = lists.all(|(count, names)| *count == names.len())
@@ -150,7 +151,7 @@ fn window(activity: &Activity) -> Option<(i64, i64)> {
 /// A row for each set of partitions that were always held together: one of them, and the row's name.
 fn partitions<'p>(frame: Frame, periods: &[&'p Period]) -> Vec<(&'p String, String)> {
     let lists = || periods.iter().flat_map(|one| &one.partitions);
-    let all = BTreeSet::from_iter(lists().flat_map(|(_, names)| names));
+    let all = lists().flat_map(|(_, names)| names).into_set();
     let absences = |name| Vec::from_iter(lists().map(|(_, names)| !names.contains(name)));
     let sets = grouped(all.into_iter().map(|name| (absences(name), name)));
     let count =
@@ -319,7 +320,7 @@ impl Chart<'_> {
         let mut bands = Vec::from_iter(
             periods.iter().filter(has).map(|one| (self.band(one.from, one.to), one)),
         );
-        bands.sort_by_key(|(_, one)| one.state);
+        bands.order_by_key(|(_, one)| one.state);
         bands.dedup_by_key(|(area, one)| (*area, one.state));
         if bands.iter().map(|(area, _)| area.width).sum::<i32>()
             < right - left - UNCOVERED_WIDTH_MAX
@@ -414,7 +415,7 @@ impl Chart<'_> {
         let text = Text::new(text).bold();
         let left = text.width() + 2 * INSET;
         let x = |at: &i64| left + scaled(at.abs_diff(first), span, self.frame.width - INSET - left);
-        for x in BTreeSet::from_iter(times.iter().map(x)) {
+        for x in times.iter().map(x).into_set() {
             let mark = Shape::rect(
                 Area::new(x, self.y + REPEAT_MARK_INSET, 2, ROW - REPEAT_MARK_MARGINS_HEIGHT),
                 0,

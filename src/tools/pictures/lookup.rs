@@ -9,6 +9,7 @@ use orrery_figure::draw::{Area, Colour, Shape};
 use orrery_figure::route::Route;
 use orrery_figure::{Figure, Options, changed_rules, cluster, image_with_lead, route};
 use orrery_input::volume::Volume;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 use orrery_model::kaas::ownership::View;
@@ -33,7 +34,7 @@ pub fn of_volume(
 ) -> String {
     let pinned = view.assignment().consumer_groups.iter().map(|entry| entry.group_id.clone());
     let files = volume.groups.iter().map(|file| file.group_id.as_str().into());
-    let ids: BTreeSet<Arc<str>> = pinned.chain(files).collect();
+    let ids: BTreeSet<Arc<str>> = pinned.chain(files).into_set();
     let scene = Scene::of_assignment(view, &ids);
     let shown_options =
         ClusterOptions { group: Some(group), ..ClusterOptions::new(options.frame(0), &scene) };

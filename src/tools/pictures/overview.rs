@@ -10,6 +10,7 @@ use orrery_measure::answer::Tone;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::shown;
+use orrery_model::base::sort::Sort;
 use orrery_model::kaas::assignment::Health;
 
 use crate::keys;
@@ -66,12 +67,12 @@ pub fn draw(frame: Frame, overview: &Overview) -> Figure {
     let mut tiles = Vec::new();
     if cards.len() > columns {
         let worst = |card: &Card| card.affected.first().map_or(usize::MAX, |group| group.0);
-        cards.sort_by_key(|card| (worst(card), !is_unusual(card)));
+        cards.order_by_key(|card| (worst(card), !is_unusual(card)));
     }
     if cards.len() > CARDS_MAX.max(columns) {
         let affected = cards.iter().filter(|card| !card.affected.is_empty());
         tiles = cards.split_off(affected.count().min(columns));
-        tiles.sort_by_key(|card| !is_unusual(card));
+        tiles.order_by_key(|card| !is_unusual(card));
     }
     let names = if tiles.is_empty() && cards.len() <= columns {
         3

@@ -9,7 +9,9 @@ use orrery_figure::{Figure, Frame, Options, Sheet, placement};
 use orrery_measure::answer::Answer;
 use orrery_measure::plan::{Load, Plan};
 use orrery_model::base::cast::{u64_of, usize_of};
+use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Message;
+use orrery_model::base::sort::Sort;
 use orrery_model::kaas::assignment::Health;
 use orrery_session::{LaneChange, Placement, PlacementState, broker_order};
 
@@ -65,11 +67,11 @@ pub fn draw_from(frame: Frame, plan: &Plan, draining: &[String]) -> Figure {
 
 /// A state per step. A plan names only the groups that move, so the others have indexes without ids.
 fn placement_of(plan: &Plan, draining: &[String]) -> Placement {
-    let mut draining = BTreeSet::from_iter(draining.iter().map(String::as_str));
+    let mut draining = draining.iter().map(String::as_str).into_set();
     let loads = plan.steps.iter().flat_map(|step| &step.load).chain(&plan.load);
-    let mut brokers = Vec::from_iter(BTreeSet::from_iter(loads.map(|load| load.broker.clone())));
-    brokers.sort_by_cached_key(broker_order);
-    let lanes = BTreeMap::from_iter(brokers.iter().cloned().zip(0..));
+    let mut brokers = Vec::from_iter(loads.map(|load| load.broker.clone()).into_set());
+    brokers.order_by_cached_key(broker_order);
+    let lanes = brokers.iter().cloned().zip(0..).into_map();
     let lane = |broker: &Option<Arc<str>>| {
         broker.as_ref().and_then(|id| lanes.get(id).copied()).unwrap_or(brokers.len())
     };

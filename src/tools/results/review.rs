@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use orrery_analysis::judge::Gate;
 use orrery_measure::answer as source;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::doc::Block;
 use orrery_model::base::messages::{Locale, Localize, Message};
 use orrery_review::{
@@ -258,7 +259,7 @@ fn rules(changes: &[DesignChange]) -> Vec<&'static str> {
 fn situations(table: &Table, lang: Locale) -> Situations {
     let designs = table.columns.iter().enumerate().map(|(index, column)| SituationDesign {
         name: design_name(column.design).text_in(lang),
-        rules: column.design.changes().collect(),
+        rules: column.design.changes().into_map(),
         is_chosen: index == table.chosen,
         real_runs: column.real_runs().map(|own| own.text_in(lang)),
     });

@@ -3,6 +3,7 @@
 use std::cmp::Ordering;
 
 use orrery_measure::experiment::Weight;
+use orrery_model::base::sort::Sort;
 use orrery_model::protocol::design::CommitCheck;
 use orrery_verify::offsets::situation::{Column, Situation};
 use serde::Serialize;
@@ -146,7 +147,7 @@ impl Facts<'_> {
         {
             all.retain(|(_, side)| *side != Side::Better);
         }
-        all.sort_by_key(rank);
+        all.order_by_key(rank);
         all
     }
 
@@ -219,7 +220,7 @@ impl Facts<'_> {
         let mut all = Vec::from_iter(
             differing.filter_map(|pair| Some((pair.measure, side(pair.trend())?, pair.event))),
         );
-        all.sort_by_key(|(measure, side, _)| (*measure, *side == Side::Better));
+        all.order_by_key(|(measure, side, _)| (*measure, *side == Side::Better));
         all.dedup_by_key(|(measure, side, _)| (*measure, *side));
         Vec::from_iter(
             all.into_iter().map(|(measure, side, event)| (Topic::Cost(measure, event), side)),

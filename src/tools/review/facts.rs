@@ -1,6 +1,7 @@
 //! Compares the results of a design with those of kaas.
 
 use orrery_measure::experiment::Measured;
+use orrery_model::base::collect::Collect;
 use orrery_session::TimedDesign;
 use orrery_verify::explore::Verdict;
 use orrery_verify::offsets::situation::{Column, Situation, Table};
@@ -171,7 +172,7 @@ impl Review {
         let generated = stage.generated.as_ref().map(|start| {
             disputed_groups(
                 &start.assignment,
-                &start.groups.keys().cloned().collect(),
+                &start.groups.keys().cloned().into_set(),
                 design.design,
             )
         });

@@ -1,12 +1,12 @@
 //! The same events for many generated group ids. With a few groups, where they are placed is chance.
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use orrery_measure::experiment::{Coordination, Trace};
 use orrery_measure::plan::exposure::{Exposure, StepRisk, exposed_by_restart, steps_with_risk};
 use orrery_measure::plan::{GroupFacts, LastUse, Load, Start};
 use orrery_model::base::cast::usize_of;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::error::ModelError;
 use orrery_model::kaas::assignment::Assignment;
 use orrery_model::kaas::cluster::{Caches, Committer};
@@ -26,7 +26,7 @@ pub(crate) fn generated_ids() -> impl Iterator<Item = Arc<str>> {
 pub(crate) fn generated_cluster(assignment: &Assignment) -> Start {
     let unpinned = Assignment { consumer_groups: Vec::new(), ..assignment.clone() };
     let active = GroupFacts { partitions: 0, last_use: LastUse::Current };
-    Start { groups: generated_ids().map(|id| (id, active)).collect(), ..Start::new(unpinned, []) }
+    Start { groups: generated_ids().map(|id| (id, active)).into_map(), ..Start::new(unpinned, []) }
 }
 
 /// The metrics that depend on where groups are placed.
@@ -49,7 +49,7 @@ pub(crate) fn measure(
         let exposure = Exposure { committer, caches: Caches::Empty, ..Exposure::OF_SNAPSHOT };
         let mut steps = steps_with_risk(cluster, &changes, design, exposure)?;
         steps.drain(..steps.len().saturating_sub(counted));
-        let mut at_risk = BTreeSet::from_iter(steps.iter().flat_map(|step| step.at_risk.clone()));
+        let mut at_risk = steps.iter().flat_map(|step| step.at_risk.clone()).into_set();
         // As for the cluster's own groups, a pod that is replaced can leave the broker list meanwhile.
         if script.event == Event::RollingRestart {
             let brokers = cluster.assignment.brokers.iter().rev().map(|row| row.id.clone());

@@ -32,6 +32,7 @@ use std::sync::Arc;
 use orrery_measure::experiment::{Measured, Trace};
 use orrery_measure::plan::Start;
 use orrery_model::base::cast::usize_of;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::cluster::ASSIGNMENT;
 use orrery_model::protocol::rules::Rules;
@@ -76,7 +77,7 @@ const METRICS: [Metric; 13] = [
 type Measures = BTreeMap<Metric, Measured>;
 
 fn measures(trace: &Trace, metrics: &[Metric]) -> Measures {
-    metrics.iter().filter_map(|metric| Some((*metric, metric.of(trace)?))).collect()
+    metrics.iter().filter_map(|metric| Some((*metric, metric.of(trace)?))).into_map()
 }
 
 /// The deadlines and events that one slice simulates.

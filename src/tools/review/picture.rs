@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
+use orrery_model::base::sort::Sort;
 use orrery_model::kaas::cluster::Loss;
 use orrery_model::protocol::rules::Rules;
 use orrery_session::{Headline, Session};
@@ -54,7 +55,7 @@ pub fn exposed_names(
 ) -> Option<(Names, Loss)> {
     let scene = session.primary().scene();
     let mut exposed = Vec::from_iter(&headline.losses);
-    exposed.sort_by_key(|(id, _)| Some(&***id) != followed);
+    exposed.order_by_key(|(id, _)| Some(&***id) != followed);
     exposed.into_iter().find_map(|(id, loss)| {
         let group = scene.group(id)?;
         let (from, to) = group.moved_from.as_deref().zip(group.coordinator.as_deref())?;

@@ -1,12 +1,12 @@
 //! Each broker's share of the groups at a few stages, in kaas and in a design.
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use orrery_measure::answer::{Amount, Tone};
 use orrery_measure::plan::exposure::{Exposure, steps_with_risk};
 use orrery_measure::plan::{Load, PlanStep, Start};
 use orrery_model::base::cast::u64_of;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 use orrery_model::kaas::movement::Handover;
@@ -296,7 +296,7 @@ impl Played {
 
     fn receivers(&self) -> usize {
         let moved = self.step(Stage::Down).into_iter().flat_map(|step| &step.moved);
-        BTreeSet::from_iter(moved.filter_map(|one| one.handover.to.as_ref())).len()
+        moved.filter_map(|one| one.handover.to.as_ref()).into_set().len()
     }
 
     fn note(&self, stage: Stage, kaas: &Self) -> Option<(Message, Tone)> {

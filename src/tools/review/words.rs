@@ -5,6 +5,7 @@ use std::sync::Arc;
 use orrery_measure::answer::{Amount, Tone};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Key, Message};
+use orrery_model::base::sort::Sort;
 use orrery_model::protocol::design::{CommitCheck, Fallback};
 use orrery_model::protocol::rules::Rules;
 use orrery_model::protocol::version::Version;
@@ -127,7 +128,7 @@ impl Review {
         };
         let mut guarantees =
             Vec::from_iter(facts.guarantees.iter().map(|both| guarantee_row(*both, &bundle)));
-        guarantees.sort_by_key(|row| {
+        guarantees.order_by_key(|row| {
             (row.trend == Trend::Same, row.trend == Trend::Better, !row.is_shown())
         });
         let has_generated = facts.pairs.iter().any(|pair| pair.generated.is_some());

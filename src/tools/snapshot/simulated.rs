@@ -12,6 +12,7 @@ use orrery_input::copy::{Extras, Pod, Rollout};
 use orrery_input::volume::{File, Volume};
 use orrery_measure::answer::{Answer, Source, Target};
 use orrery_model::base::cast::u32_of;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::time::{Millis, WallTime};
 use orrery_model::client::{NetworkFault, TrafficFilter};
 use orrery_model::kaas::assignment::{Assignment, Health, PartitionEntry};
@@ -71,7 +72,7 @@ impl VolumeSnapshot {
             };
             (broker.id.to_string(), pod)
         });
-        let pods = BTreeMap::from_iter(pods);
+        let pods = pods.into_map();
         let replicas = u32_of(pods.len());
         let extras = Extras {
             source: Some(Source::Kaas {

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
+use orrery_model::base::sort::Sort;
 use orrery_model::kaas::cluster::Cluster;
 use orrery_model::protocol::rules::Rules;
 use orrery_scenario as scenario;
@@ -68,7 +69,7 @@ impl Searched {
                 let keeping = other.filter(|other| !other.breaks(id));
                 let mut runs = Vec::from_iter(keeping.map(|other| (other.design, false)));
                 runs.push((self.design, true));
-                runs.sort_by_key(|(design, _)| !design.is_kaas());
+                runs.order_by_key(|(design, _)| !design.is_kaas());
                 ownership(verdict, &runs)
             }
         };

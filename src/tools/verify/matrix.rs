@@ -4,6 +4,7 @@
 
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Message, grouped};
+use orrery_model::base::sort::Sort;
 use orrery_model::protocol::rules::Rules;
 
 use crate::explore::{Report, variants};
@@ -182,7 +183,7 @@ impl Matrix {
         };
         let mut rows = Vec::from_iter(subject.guarantees().into_iter().map(row));
         if subject == Subject::Ownership {
-            rows.sort_by_key(|row| row.cells.first() != Some(&Cell::Broken));
+            rows.order_by_key(|row| row.cells.first() != Some(&Cell::Broken));
         }
         let columns = designs.iter().map(column).collect();
         Self { subject, columns, rows }

@@ -4,6 +4,7 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
+use orrery_model::base::collect::Collect;
 use orrery_model::protocol::version::Version;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
@@ -102,7 +103,7 @@ pub fn write(
 
 /// The `look` object of a route.
 pub fn look(route: &Route) -> Fields {
-    route.parameters().into_iter().map(|(name, value)| (name, raw(&value))).collect()
+    route.parameters().into_iter().map(|(name, value)| (name, raw(&value))).into_map()
 }
 
 impl Record {
@@ -182,7 +183,7 @@ impl Restored {
                 ["group", "broker"].into_iter().filter_map(|name| look.remove_entry(name));
             second = Some(Open {
                 document: std::mem::replace(&mut document, shown),
-                route: route_of(selection.collect(), &mut unknown),
+                route: route_of(selection.into_map(), &mut unknown),
             });
         }
         let route = route_of(look, &mut unknown);

@@ -3,6 +3,7 @@
 use std::cmp::Ordering;
 
 use gloo::events::EventListener;
+use orrery_model::base::sort::Sort as _;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -136,7 +137,7 @@ pub fn ordered(
     compare: impl Fn(usize, usize) -> Ordering,
 ) -> Vec<usize> {
     let mut indices = indices;
-    indices.sort_by(|left, right| {
+    indices.order_by(|left, right| {
         let order = compare(*left, *right);
         if descending { order.reverse() } else { order }
     });

@@ -1,6 +1,7 @@
 //! Lays out the steps of a remedy. A condition and a warning stand before the action, and a note and the command after it.
 
 use orrery_measure::answer::{Command, Entered, Fields, Step, Target, Tone, sections, then};
+use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 use yew::prelude::*;
@@ -109,7 +110,7 @@ fn item(
         fields.extend(command.fields);
         ui::command(&command.text)
     });
-    let of_cluster = fields.extract_if(.., |variable, _| variable.is_of_cluster()).collect();
+    let of_cluster = fields.extract_if(.., |variable, _| variable.is_of_cluster()).into_map();
     let command = html! { <>{ fields::row(fields) }{ command }</> };
     let item = html! {
         <li value={number.map(|number| number.to_string())}>

@@ -1,6 +1,7 @@
 //! Turns any list of harms into the parts of an answer: their order, the urgency, the steps and what to do first.
 
 use orrery_model::base::messages::Message;
+use orrery_model::base::sort::Sort;
 
 use super::{Answer, Command, Harm, Stage, Step, Urgency, then};
 use crate::keys;
@@ -17,7 +18,7 @@ pub fn in_order_of_repair(mut harms: Vec<Harm>) -> Vec<Harm> {
             earlier.urgency = earlier.urgency.min(urgency);
         }
     }
-    harms.sort_by_key(|harm| (harm.urgency, harm.stage));
+    harms.order_by_key(|harm| (harm.urgency, harm.stage));
     harms
 }
 

@@ -4,6 +4,7 @@
 
 use std::collections::BTreeMap;
 
+use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::{Locale, Message};
 
 use super::{Command, Shell, Target, Variable, word};
@@ -110,7 +111,7 @@ impl Shell<'_> {
             .take()
             .into_iter()
             .map(|(variable, value)| (variable, value.map(str::to_owned)));
-        Filled { text, fields: fields.collect() }
+        Filled { text, fields: fields.into_map() }
     }
 
     /// Writes again a command that was written without the entered values. Its first options lead to the cluster.

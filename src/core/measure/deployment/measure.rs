@@ -1,8 +1,7 @@
 //! Runs a deployment's scenario and measures its impact.
 
-use std::collections::BTreeSet;
-
 use orrery_model::base::cast::usize_of;
+use orrery_model::base::collect::Collect;
 use orrery_model::client::State;
 use orrery_model::sim::{Progress, Retention, Simulation};
 
@@ -78,10 +77,8 @@ async fn run<P: Progress>(
         is_quiet = simulation.clients().revision() == revision
             && has_recovered(&simulation, &restarts, deployment.partitions);
     }
-    let (events, started) = (
-        simulation.drain_events(),
-        BTreeSet::from_iter(restarts.iter().map(|restart| &*restart.new)),
-    );
+    let (events, started) =
+        (simulation.drain_events(), restarts.iter().map(|restart| &*restart.new).into_set());
     let trace = Trace {
         is_unsettled: !has_recovered(&simulation, &restarts, deployment.partitions),
         ..Trace::between(&before, &simulation, &events, |id| started.contains(id))
@@ -119,5 +116,5 @@ fn has_recovered(simulation: &Simulation, restarts: &[Restart], partitions: u32)
     let owned = || consumers().flat_map(|consumer| consumer.consumed());
     consumers().all(|consumer| consumer.state() == State::Stable)
         && owned().count() == usize_of(partitions)
-        && owned().collect::<BTreeSet<_>>().len() == usize_of(partitions)
+        && owned().into_set().len() == usize_of(partitions)
 }

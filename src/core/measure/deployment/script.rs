@@ -6,6 +6,7 @@ use orrery_model::base::hash::xxh64;
 use orrery_model::base::json::Json;
 use orrery_model::base::limits::{DEPLOYMENT_CONSUMERS_MAX, DEPLOYMENT_HEARTBEATS_MAX, within};
 use orrery_model::base::messages::Message;
+use orrery_model::base::sort::Sort;
 use orrery_model::base::time::Millis;
 use orrery_model::client::{Command, Settings, numbered};
 use orrery_scenario::value::{array, reordered, with, without};
@@ -211,7 +212,7 @@ impl Deployment {
             reordered(WrittenStep::from(step).at(at), START_ORDER)
         };
         let mut by_start: Vec<_> = self.ids().collect();
-        by_start.sort_by_cached_key(|id| jitter(id, phase));
+        by_start.order_by_cached_key(|id| jitter(id, phase));
         let mut steps: Vec<_> =
             by_start.iter().map(|id| start_step(jitter(id, phase), id)).collect();
         let ending = if self.kill { Command::Crash } else { Command::Stop { leaves: None } };
@@ -224,7 +225,7 @@ impl Deployment {
             pair.rotate_left(self.surge.into());
             changes.extend(pair);
         }
-        changes.sort_by_key(|(at, _)| *at);
+        changes.order_by_key(|(at, _)| *at);
         steps.extend(changes.into_iter().map(|(_, step)| step));
         let readers = StateQuery::Readers { group: GROUP.to_owned() };
         let recovered = json!({"unread": 0, "maxReaders": 1}).into();

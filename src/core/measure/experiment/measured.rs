@@ -4,6 +4,7 @@ use std::cmp::Ordering;
 
 use orrery_model::base::duration::seconds;
 use orrery_model::base::messages::Message;
+use orrery_model::base::sort::Sort;
 
 use super::Unit;
 use crate::answer::Amount;
@@ -90,7 +91,7 @@ impl Measured {
 
     /// Joins runs with different phases of their timers. Their range then shows what the phase explains.
     pub(super) fn of_runs(mut runs: Vec<Self>) -> Option<Self> {
-        runs.sort_by_key(|run| run.value);
+        runs.order_by_key(|run| run.value);
         let median = *runs.get(runs.len() / 2)?;
         Some(Self {
             range: [runs.first()?.value, runs.last()?.value],

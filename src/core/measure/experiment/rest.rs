@@ -1,7 +1,6 @@
 //! Whether a cluster is at rest, so that an action's window holds nothing of the start or of an earlier action.
 
-use std::collections::BTreeSet;
-
+use orrery_model::base::collect::Collect;
 use orrery_model::client::{Consumer, State};
 use orrery_model::sim::Simulation;
 
@@ -31,10 +30,10 @@ pub fn has_committed(simulation: &Simulation) -> bool {
             consumer.state() == State::Stable && consumer.positions().partitions().next().is_none();
         consumer.settings().auto_commit_interval_ms.is_some() && !is_idle
     });
-    let groups = BTreeSet::from_iter(committing.map(|consumer| &consumer.settings().group));
+    let groups = committing.map(|consumer| &consumer.settings().group).into_set();
     // During a move no coordinator has the group, and only its consumers know of their commits.
     let knowing = running(simulation).filter(|own| own.positions().commits().next().is_some());
-    let known = BTreeSet::from_iter(knowing.map(|consumer| &consumer.settings().group));
+    let known = knowing.map(|consumer| &consumer.settings().group).into_set();
     groups.difference(&known).all(|id| {
         simulation.cluster().resident_group(id).is_some_and(|group| !group.offsets().is_empty())
     })

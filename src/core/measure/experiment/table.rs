@@ -1,6 +1,7 @@
 //! The variants of a comparison side by side, and their ranking.
 
 use orrery_model::base::messages::Message;
+use orrery_model::base::sort::Sort;
 use orrery_model::protocol::api::ErrorCode;
 
 use super::{Measured, Metric, Trace};
@@ -89,7 +90,7 @@ impl Table {
             Some((self.measured(index, metric).filter(|own| own.has_ended())?.value, index))
         });
         let mut values = Vec::from_iter(values);
-        values.sort();
+        values.order();
         let order = Vec::from_iter(values.into_iter().map(|(_, index)| index));
         let is_beaten =
             |index| order.first().is_some_and(|best| self.is_clearly_better(metric, *best, index));

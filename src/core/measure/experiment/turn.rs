@@ -2,6 +2,7 @@
 
 use std::cmp::Reverse;
 
+use orrery_model::base::sort::Sort;
 use orrery_model::base::time::Millis;
 
 /// The values of `assign_ms` to simulate. Unconsumed time grows about linearly with `assign_ms`, so a few are enough.
@@ -45,7 +46,7 @@ pub(super) async fn find_turn<E>(
             runs.filter_map(|(index, (before, after))| Some(((*before)?, (*after)?, index))),
         );
         // Among runs that tie at the lower probe, start from the one that is worst at the higher probe: it is overtaken at once.
-        runs.sort_by_key(|&(before, after, _)| (before, Reverse(after)));
+        runs.order_by_key(|&(before, after, _)| (before, Reverse(after)));
         let Some((&(least, grown, below), others @ [_, ..])) = runs.split_first() else {
             break;
         };

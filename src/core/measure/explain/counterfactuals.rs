@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::assignment::{Assignment, BrokerRow, GroupEntry, Health};
 use orrery_model::kaas::controller::{Inputs, recompute};
@@ -106,7 +107,7 @@ pub fn counterfactual(view: &View, group: &str, rules: &Rules) -> Vec<Counterfac
 
 pub(super) fn candidates(view: &View, group: &str) -> Vec<Change> {
     let rows: BTreeSet<(&str, Option<Health>)> =
-        view.brokers().ids().iter().map(|id| (id.as_str(), view.health(id))).collect();
+        view.brokers().ids().iter().map(|id| (id.as_str(), view.health(id))).into_set();
     let mut changes = Vec::new();
     for (id, now) in &rows {
         for health in [Health::Alive, Health::Draining, Health::Dead] {
@@ -224,7 +225,7 @@ fn next_version(mut edited: Assignment, group: &str, design: Rules) -> Assignmen
         Inputs {
             previous: Some(&edited),
             rows,
-            reported: runs.then(|| Arc::from(group)).into_iter().collect(),
+            reported: runs.then(|| Arc::from(group)).into_iter().into_set(),
             partitions: Vec::new(),
             controller_epoch: 0,
             version: 0,

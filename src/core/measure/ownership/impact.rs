@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use orrery_model::base::collect::Collect;
 use orrery_model::base::time::Millis;
 use orrery_model::client::Impact;
 use orrery_model::client::ownership_log::{Entry, OwnershipLog};
@@ -62,8 +63,7 @@ impl RunImpact {
         );
         let is_counted = has_records && log.truncated_at().is_none();
         let histories = Ownership::of_groups(simulation, |_| is_counted);
-        let counts =
-            BTreeMap::from_iter(histories.filter_map(|(id, one)| Some((id, record_counts(&one)?))));
+        let counts = histories.filter_map(|(id, one)| Some((id, record_counts(&one)?))).into_map();
         let group = |(group_id, impact): (Arc<str>, Impact)| {
             let counts = counts.get(&group_id);
             let harm = Harm {

@@ -2,6 +2,7 @@
 
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
+use orrery_model::base::sort::Sort;
 use orrery_model::base::time::Millis;
 
 use super::assumed::Offsets;
@@ -83,7 +84,7 @@ impl Ownership {
         // In a long run, a whole interruption can lie between two samples.
         let waits = self.waits.iter().filter(|wait| wait.start >= self.start);
         times.extend(waits.flat_map(|wait| [wait.start, wait.end]).take(times.len()));
-        times.sort();
+        times.order();
         let mut lag = Lag {
             samples: times.into_iter().map(|at| (at, Backlog::default())).collect(),
             ..Lag::default()

@@ -16,6 +16,7 @@ use std::sync::Arc;
 
 use orrery_model::assignor::Partition;
 use orrery_model::base::cast::usize_of;
+use orrery_model::base::sort::Sort;
 use orrery_model::base::time::Millis;
 use orrery_model::client::ownership_log::{OwnerStatus, OwnershipLog};
 use orrery_model::protocol::event::Event;
@@ -293,7 +294,7 @@ impl Ownership {
     pub fn pauses(&self) -> Vec<Range<Millis>> {
         let mut times =
             Vec::from_iter(self.rows.iter().flat_map(Row::pauses).map(|(time, _)| time));
-        times.sort_by_key(|time| time.start);
+        times.order_by_key(|time| time.start);
         times.dedup_by(|later, first| {
             let touches = later.start <= first.end;
             if touches {

@@ -2,6 +2,7 @@
 
 use std::ops::{Deref, Range};
 
+use orrery_model::base::sort::Sort;
 use orrery_model::base::time::Millis;
 use orrery_model::client::positions::{Cursor, end_offset};
 
@@ -205,7 +206,7 @@ impl Records {
     /// Compares each read with the offset that the reads of lower offsets have reached.
     fn against_earlier(&self, compare: fn(u64, &Range<u64>) -> Range<u64>) -> Vec<Range<u64>> {
         let mut sorted = Vec::from_iter(self.reads.iter().map(|read| &read.offsets));
-        sorted.sort_by_key(|offsets| offsets.start);
+        sorted.order_by_key(|offsets| offsets.start);
         let mut reached = sorted.first().map_or(0, |first| first.start);
         let ranges = sorted.into_iter().map(|next| {
             let range = compare(reached, next);

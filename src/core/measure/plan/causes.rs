@@ -8,6 +8,7 @@ use std::borrow::Borrow;
 use std::collections::BTreeMap;
 
 use orrery_model::base::messages::{Arg, Key, Message};
+use orrery_model::base::sort::Sort;
 use orrery_model::kaas::movement::Move;
 
 use crate::keys;
@@ -36,7 +37,7 @@ pub fn causes(moves: impl IntoIterator<Item = impl Borrow<Move>>) -> Vec<Message
             (*count, message)
         })
         .collect();
-    causes.sort_by_key(|(count, _)| std::cmp::Reverse(*count));
+    causes.order_by_key(|(count, _)| std::cmp::Reverse(*count));
     causes.into_iter().map(|(_, message)| message).collect()
 }
 

@@ -9,9 +9,11 @@ use std::num::NonZeroU32;
 use std::sync::Arc;
 
 use orrery_model::base::cast::{u32_of, u64_of, usize_of};
+use orrery_model::base::collect::Collect;
 use orrery_model::base::hash::fnv1a_32;
 use orrery_model::base::limits::BROKERS_MAX;
 use orrery_model::base::messages::Message;
+use orrery_model::base::sort::Sort;
 use orrery_model::kaas::assignment::{Assignment, GroupEntry, Health};
 use orrery_model::kaas::cluster::DEFAULT_BROKERS;
 use orrery_model::kaas::movement::Move;
@@ -57,7 +59,7 @@ impl Start {
     #[must_use]
     pub fn active_groups(&self) -> Vec<String> {
         let pins = self.assignment.consumer_groups.iter();
-        let pinned = BTreeSet::from_iter(pins.map(|pin| &*pin.group_id));
+        let pinned = pins.map(|pin| &*pin.group_id).into_set();
         let active =
             self.groups.iter().filter(|(id, facts)| facts.seems_active(pinned.contains(&***id)));
         active.map(|(id, _)| id.to_string()).collect()
@@ -107,9 +109,9 @@ impl<'g> Groups<'g> {
         if let Active::These(these) = active {
             ids.extend(these.iter().map(|id| (id, None)));
         }
-        ids.sort_by(|left, right| left.0.cmp(right.0));
+        ids.order_by(|left, right| left.0.cmp(right.0));
 
-        let mut numbers = BTreeMap::from([(Vec::<&str>::new(), UNPINNED)]);
+        let mut numbers = [(Vec::<&str>::new(), UNPINNED)].into_map();
         let mut known = start.groups.iter().peekable();
         let all = ids.chunk_by(|left, right| left.0 == right.0).filter_map(|occurrences| {
             let (id, _) = *occurrences.first()?;
@@ -213,7 +215,7 @@ impl<'g> GroupClasses<'g> {
         let representatives = members.iter().map(|(group, size)| (group.id.clone(), *size));
         let active = members.iter().filter(|(group, _)| group.has_members);
         let empty = members.iter().filter(|(group, _)| group.is_resident && !group.has_members);
-        let representatives: BTreeMap<Arc<str>, GroupCount> = representatives.collect();
+        let representatives: BTreeMap<Arc<str>, GroupCount> = representatives.into_map();
         let entries = given.consumer_groups.iter();
         let entries = entries.filter(|entry| representatives.contains_key(&entry.group_id));
         let entries = entries.cloned().collect();
@@ -291,14 +293,14 @@ pub fn hash_period(given: &Assignment, changes: &[Change], design: Rules) -> Opt
         return None;
     }
     let rows = given.brokers.iter();
-    let ids: BTreeSet<&str> = rows.clone().map(|row| row.id.as_str()).collect();
+    let ids: BTreeSet<&str> = rows.clone().map(|row| row.id.as_str()).into_set();
     let (mut least, mut most) = (ids.len(), given.brokers.len());
     if any(|design| design.divisor != Divisor::default())
         || any(|design| design.listed_brokers != ListedBrokers::default())
     {
         // A broker may be listed more than once.
         let others = rows.filter(|row| row.health != Health::Alive);
-        let others: BTreeSet<&str> = others.map(|row| row.id.as_str()).collect();
+        let others: BTreeSet<&str> = others.map(|row| row.id.as_str()).into_set();
         least -= others.len();
         gone += down + away;
     }

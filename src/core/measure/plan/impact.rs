@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 
 use orrery_model::base::duration;
 use orrery_model::base::messages::Message;
+use orrery_model::base::sort::Sort;
 use orrery_model::sim::Progress;
 use serde::Serialize;
 
@@ -145,7 +146,7 @@ impl Impact {
         self.refusals =
             errors.into_iter().map(|(error, count)| ErrorCount { error, count }).collect();
         // This error comes last.
-        self.refusals.sort_by_key(|errors| errors.error == "NOT_COORDINATOR");
+        self.refusals.order_by_key(|errors| errors.error == "NOT_COORDINATOR");
     }
 }
 

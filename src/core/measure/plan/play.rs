@@ -4,10 +4,12 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use orrery_model::base::cast::{u32_of, u64_of, usize_of};
+use orrery_model::base::collect::Collect;
 use orrery_model::base::error::ModelError;
 use orrery_model::base::limits::{PLAN_STEPS_MAX, within};
 use orrery_model::base::lookup::Lookup;
 use orrery_model::base::messages::Message;
+use orrery_model::base::sort::Sort;
 use orrery_model::kaas::assignment::{Assignment, Health};
 use orrery_model::kaas::cluster::{ASSIGNMENT, Cluster};
 use orrery_model::kaas::command::{Command, Setup};
@@ -48,8 +50,8 @@ pub struct Played {
 impl Played {
     /// All groups that can lose offsets in any step.
     pub fn exposed(&self, classes: &GroupClasses<'_>) -> BTreeSet<Arc<str>> {
-        let at_risk = classes.expand(&self.at_risk.iter().flatten().cloned().collect());
-        at_risk.into_iter().chain(self.dropped.clone()).collect()
+        let at_risk = classes.expand(&self.at_risk.iter().flatten().cloned().into_set());
+        at_risk.into_iter().chain(self.dropped.clone()).into_set()
     }
 }
 
@@ -91,7 +93,7 @@ pub async fn play<P: Progress>(
         }
     }
     let moved = || steps.iter().flat_map(|step: &PlanStep| &step.moved);
-    let touched: BTreeSet<&Arc<str>> = moved().map(|moved| &moved.group_id).collect();
+    let touched: BTreeSet<&Arc<str>> = moved().map(|moved| &moved.group_id).into_set();
     let plan = Plan {
         assumption: classes.assumption(),
         groups: u32_of(classes.groups.len()),
@@ -114,7 +116,7 @@ fn start_cluster<'g>(
     let paths = stored.into_iter().filter_map(|group| design.version.offsets_path(group));
     let files = paths.map(|path| (path, r#"{"offsets":{}}"#.to_owned()));
     let setup = Setup {
-        volume: files.chain([(ASSIGNMENT.to_owned(), assignment.to_text())]).collect(),
+        volume: files.chain([(ASSIGNMENT.to_owned(), assignment.to_text())]).into_map(),
         rules: design,
         ..Setup::default()
     };
@@ -413,6 +415,6 @@ fn expand_change(cluster: &Cluster, change: &Change) -> Vec<StepAction> {
 /// Sorts brokers as a StatefulSet restarts them: highest ordinal first.
 pub fn rollout_order<'a>(ids: impl Iterator<Item = &'a str>) -> Vec<String> {
     let mut ids: Vec<&str> = ids.collect();
-    ids.sort_by_cached_key(|id| (node_id(id).parse::<u64>().ok(), *id));
+    ids.order_by_cached_key(|id| (node_id(id).parse::<u64>().ok(), *id));
     ids.into_iter().rev().map(str::to_owned).collect()
 }

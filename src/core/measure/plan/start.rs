@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use orrery_model::base::cast::u32_of;
+use orrery_model::base::collect::Collect;
 use orrery_model::kaas::assignment::Assignment;
 use orrery_model::kaas::offsets::Fence;
 use orrery_model::sim::Simulation;
@@ -64,7 +65,7 @@ impl Start {
     /// Starts from an assignment and further groups, of which only the ids are known.
     #[must_use]
     pub fn new(assignment: Assignment, groups: impl IntoIterator<Item = Arc<str>>) -> Self {
-        let groups = groups.into_iter().map(|id| (id, GroupFacts::default())).collect();
+        let groups = groups.into_iter().map(|id| (id, GroupFacts::default())).into_map();
         Self { assignment: Arc::new(assignment), groups, staged_offsets: Vec::new() }
     }
 
@@ -74,7 +75,7 @@ impl Start {
         let cluster = simulation.system().kaas().ok()?;
         let impact = simulation.impact();
         let live = cluster.live();
-        let resident: BTreeSet<_> = live.iter().flat_map(|id| cluster.resident(id)).collect();
+        let resident: BTreeSet<_> = live.iter().flat_map(|id| cluster.resident(id)).into_set();
         let groups = cluster.group_ids().iter().map(|id| {
             let committed = offset_rows(&cluster.group_offsets(id, None)).len();
             let consumed = impact.get(id).map_or(0, |impact| impact.partitions.len());
@@ -86,6 +87,6 @@ impl Start {
             (id.clone(), facts)
         });
         let assignment = cluster.reference()?.assignment().clone();
-        Some(Self { assignment, groups: groups.collect(), staged_offsets: Vec::new() })
+        Some(Self { assignment, groups: groups.into_map(), staged_offsets: Vec::new() })
     }
 }

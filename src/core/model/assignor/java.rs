@@ -11,6 +11,7 @@
 use std::cmp::Ordering;
 
 use crate::base::cast::u64_of;
+use crate::base::sort::Sort;
 
 /// `String.compareTo`: compares UTF-16 code units.
 pub(super) fn compare(left: &str, right: &str) -> Ordering {
@@ -27,7 +28,7 @@ pub(crate) fn iteration_order(hashes: impl Iterator<Item = i32>, mut capacity: u
     }
     let mut order: Vec<(u32, usize)> =
         hashes.iter().map(|hash| bucket(*hash, capacity)).zip(0..).collect();
-    order.sort();
+    order.order();
     order.into_iter().map(|(_, index)| index).collect()
 }
 

@@ -25,10 +25,13 @@ mod uniform;
 mod user_data;
 
 use std::cmp::Ordering;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use borsh::{BorshDeserialize, BorshSerialize};
+
+use crate::base::collect::Collect;
+use crate::base::sort::Sort;
 
 pub use report::{Difference, MemberAssignment, Report, Row, TopicPartitions, Totals, differences};
 pub use rounds::rebalance;
@@ -188,8 +191,7 @@ pub enum Exception {
 
 impl Group {
     fn subscription_type(&self) -> SubscriptionType {
-        let mut subscriptions =
-            self.members.iter().map(|member| BTreeSet::from_iter(&member.topics));
+        let mut subscriptions = self.members.iter().map(|member| (&member.topics).into_set());
         let first = subscriptions.next().unwrap_or_default();
         if subscriptions.all(|topics| topics == first) {
             SubscriptionType::Homogeneous
@@ -352,7 +354,7 @@ impl Assignor {
             (Self::ServerRange, Some(stored)) => {
                 record_order::sort_range(&mut assignments, &indexed, stored.subscriptions);
             }
-            _ => assignments.sort_by_key(|assignment| indexed.partitions[assignment.partition]),
+            _ => assignments.order_by_key(|assignment| indexed.partitions[assignment.partition]),
         }
         Ok(assignments.into_iter().map(|assignment| indexed.resolve(assignment)).collect())
     }

@@ -16,5 +16,6 @@ pub mod names;
 pub mod pseudonyms;
 pub mod re2;
 pub(crate) mod restore;
+pub mod sort;
 pub mod time;
 pub mod undo;

@@ -8,6 +8,7 @@ use borsh::{BorshDeserialize, BorshSerialize};
 use super::ownership_log::{Cursors, Entry, OwnedPartitions, OwnerStatus, OwnershipLog};
 use super::{ClusterMetadata, Consumer, DatedTopics, Topics, partitions_of};
 use crate::assignor::Partition;
+use crate::base::collect::Collect;
 use crate::base::time::Millis;
 use crate::protocol::api::{ErrorCode, Response};
 
@@ -202,7 +203,7 @@ impl ImpactTracker {
             }
             (group.clone(), impact)
         });
-        impacts.collect()
+        impacts.into_map()
     }
 
     /// Returns how many of a group's partitions have lost their owner and have no new one.

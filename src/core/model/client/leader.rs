@@ -7,6 +7,7 @@ use indexmap::IndexMap;
 
 use super::Topics;
 use crate::assignor::{Assignor, Exception, Group, Member, Report, Topic};
+use crate::base::collect::Collect;
 use crate::protocol::api::{Bytes, JoinGroupResponse};
 use crate::protocol::consumer_protocol::{Assignment, Subscription};
 
@@ -30,7 +31,7 @@ pub fn assignments(
     });
     let topics = topics.iter();
     let group = Group {
-        topics: topics.map(|(name, partitions)| (name.clone(), Topic::of(*partitions))).collect(),
+        topics: topics.map(|(name, partitions)| (name.clone(), Topic::of(*partitions))).into_map(),
         members: members.collect(),
         generation_seen: None,
     };

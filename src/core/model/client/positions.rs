@@ -7,6 +7,7 @@ use borsh::{BorshDeserialize, BorshSerialize};
 
 use super::{DatedTopics, OffsetReset, Settings};
 use crate::assignor::Partition;
+use crate::base::collect::Collect;
 use crate::base::time::Millis;
 use crate::protocol::api::{FetchedOffset, Topic};
 use crate::protocol::consumer_protocol::Partitions;
@@ -165,7 +166,7 @@ impl Positions {
 
     /// Replaces the assignment. Returns the revoked partitions.
     pub(super) fn replace(&mut self, given: &[Partition]) -> Vec<Partition> {
-        let kept: BTreeSet<&Partition> = given.iter().collect();
+        let kept: BTreeSet<&Partition> = given.iter().into_set();
         let revoked = self.keep(|partition| kept.contains(partition));
         for partition in given {
             // One copy of a topic's name makes its partitions quick to compare.

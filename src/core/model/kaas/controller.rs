@@ -10,6 +10,7 @@ use std::sync::Arc;
 use borsh::{BorshDeserialize, BorshSerialize};
 use serde::Serialize;
 
+use crate::base::collect::Collect;
 use crate::kaas::assignment::{Assignment, BrokerRow, GroupEntry, Health, PartitionEntry};
 use crate::kaas::coordinator::Broker;
 use crate::kaas::routing::Brokers;
@@ -131,7 +132,7 @@ pub fn recompute(inputs: Inputs<'_>, rules: &Rules) -> Recompute {
     let entries: BTreeMap<Arc<str>, &GroupEntry> = previous
         .flat_map(|previous| &previous.consumer_groups)
         .map(|entry| (entry.group_id.clone(), entry))
-        .collect();
+        .into_map();
     let groups = merge_groups(&entries, &inputs.reported);
     let decisions: Vec<Decision> = groups
         .filter_map(|(group, entry, reported)| decide(group, entry, reported, &picker, design))
@@ -177,8 +178,8 @@ pub fn rows(
     rules: &Rules,
 ) -> Vec<BrokerRow> {
     let listed: BTreeSet<&Arc<str>> = match rules.listed_brokers {
-        ListedBrokers::All => registered.iter().chain(alive).collect(),
-        ListedBrokers::AliveOnly => alive.iter().collect(),
+        ListedBrokers::All => registered.iter().chain(alive).into_set(),
+        ListedBrokers::AliveOnly => alive.iter().into_set(),
     };
     listed
         .into_iter()
@@ -230,7 +231,7 @@ impl<'a> ControllerView<'a> {
     /// Returns the groups in at least one broker's status report.
     pub(crate) fn reported(&self) -> BTreeSet<Arc<str>> {
         let reports = self.reaches_controller();
-        reports.flat_map(|broker| self.report_of(broker)).collect()
+        reports.flat_map(|broker| self.report_of(broker)).into_set()
     }
 
     /// Returns the groups in a connected broker's last status report.
@@ -256,7 +257,7 @@ impl<'a> ControllerView<'a> {
 
     fn ids(&self, which: impl Fn(&Broker) -> bool) -> BTreeSet<Arc<str>> {
         let brokers = self.brokers.values().filter(|broker| which(broker));
-        brokers.map(|broker| broker.id.clone()).collect()
+        brokers.map(|broker| broker.id.clone()).into_set()
     }
 }
 
@@ -368,7 +369,7 @@ impl<'a> BrokerSelector<'a> {
     fn new(rows: &'a [BrokerRow], design: Rules) -> Self {
         Self {
             rows,
-            health: rows.iter().map(|row| (row.id.as_str(), row.health)).collect(),
+            health: rows.iter().map(|row| (row.id.as_str(), row.health)).into_map(),
             brokers: Brokers::of(rows, design.divisor),
             design,
         }

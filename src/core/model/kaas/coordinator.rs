@@ -7,6 +7,7 @@ use std::sync::Arc;
 
 use borsh::{BorshDeserialize, BorshSerialize};
 
+use crate::base::collect::Collect;
 use crate::kaas::assignment::Assignment;
 use crate::kaas::group::Group;
 use crate::kaas::offset_store::OffsetStore;
@@ -246,7 +247,7 @@ impl Broker {
     /// not omit.
     pub fn report(&self) -> BTreeSet<Arc<str>> {
         let included = self.resident.keys().filter(|group| self.report_filter.includes(group));
-        included.filter(|group| self.accepts(group)).cloned().collect()
+        included.filter(|group| self.accepts(group)).cloned().into_set()
     }
 
     /// Delivers a status report to the controller.

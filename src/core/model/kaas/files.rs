@@ -9,6 +9,7 @@ use std::sync::Arc;
 
 use borsh::{BorshDeserialize, BorshSerialize};
 
+use crate::base::collect::Collect;
 use crate::kaas::assignment::Assignment;
 use crate::kaas::file_names::{NAME_MAX, OFFSETS};
 use crate::kaas::lost_offsets::LostOffsets;
@@ -60,8 +61,8 @@ impl Files {
             (Arc::from(path.as_str()), content)
         });
         let mut files = Self {
-            contents: Arc::new(contents.collect()),
-            directories: Arc::new(DIRECTORIES.iter().map(|name| Arc::from(*name)).collect()),
+            contents: Arc::new(contents.into_map()),
+            directories: Arc::new(DIRECTORIES.iter().map(|name| Arc::from(*name)).into_set()),
             assignment: AssignmentFile::Missing,
             lost_offsets: LostOffsets::default(),
             write_faults: Vec::new(),

@@ -13,7 +13,7 @@ use borsh::{BorshDeserialize, BorshSerialize};
 use serde::Serialize;
 
 use crate::base::cast::{u32_of, usize_of};
-use crate::base::collect::grouped;
+use crate::base::collect::{Collect, grouped};
 use crate::base::lookup::Lookup;
 use crate::kaas::assignment::{Assignment, GroupEntry, Health};
 use crate::kaas::routing::{Brokers, Route};
@@ -161,7 +161,7 @@ impl View {
         let entries = &self.assignment.consumer_groups;
         let pins = self.pins.get_or_init(|| {
             let brokers = entries.iter().map(|entry| entry.broker.clone());
-            BTreeMap::from_iter(grouped(brokers.zip(0..)))
+            grouped(brokers.zip(0..)).into_map()
         });
         pins.get(broker).into_iter().flatten().filter_map(|index| entries.get(*index))
     }

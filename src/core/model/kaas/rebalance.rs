@@ -9,6 +9,7 @@ use super::context::GroupContext;
 use super::group::State;
 use super::rules;
 use crate::base::cast::u64_of;
+use crate::base::collect::Collect;
 use crate::protocol::api::{ApiKey, ErrorCode, JoinGroupResponse, Response, SyncGroupResponse};
 use crate::protocol::event::EventKind;
 use crate::protocol::rules::RuleRef;
@@ -38,7 +39,7 @@ impl GroupContext<'_, '_> {
             return self.emit(EventKind::RoundWithoutTimer, rules::EMPTY_TIMER);
         }
         let present: BTreeSet<Arc<str>> =
-            self.group.joins.iter().map(|join| join.member.clone()).collect();
+            self.group.joins.iter().map(|join| join.member.clone()).into_set();
         if timed_out {
             self.evict_all_but(&present);
         }

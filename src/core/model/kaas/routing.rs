@@ -20,6 +20,7 @@ use borsh::{BorshDeserialize, BorshSerialize};
 
 use crate::base::cast::{u32_of, usize_of};
 use crate::base::hash::{fnv1a_32, rendezvous_weight};
+use crate::base::sort::Sort;
 use crate::kaas::assignment::{BrokerRow, Health};
 use crate::protocol::design::{Fallback, Placement};
 use crate::protocol::rules::{Divisor, Rules};
@@ -75,7 +76,7 @@ impl Brokers {
         let mut sorted: Vec<(&str, bool)> =
             rows.iter().map(|row| (row.id.as_str(), row.health == Health::Alive)).collect();
         // The sort must be stable: a broker's last occurrence determines its health.
-        sorted.sort_by(|left, right| left.0.cmp(right.0));
+        sorted.order_by(|left, right| left.0.cmp(right.0));
         let is_alive = sorted
             .chunk_by(|left, right| left.0 == right.0)
             .flat_map(|same| {
@@ -90,9 +91,9 @@ impl Brokers {
     #[must_use]
     pub fn from_ids<Id: AsRef<str>, Alive: AsRef<str>>(ids: &[Id], alive: &[Alive]) -> Self {
         let mut alive: Vec<&str> = alive.iter().map(AsRef::as_ref).collect();
-        alive.sort();
+        alive.order();
         let mut ids: Vec<String> = ids.iter().map(|id| id.as_ref().to_owned()).collect();
-        ids.sort();
+        ids.order();
         let is_alive = ids.iter().map(|id| alive.binary_search(&id.as_str()).is_ok()).collect();
         Self::prepare(ids, is_alive, Divisor::default())
     }

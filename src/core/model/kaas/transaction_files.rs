@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 
 use serde::Serialize;
 
+use crate::base::collect::Collect;
 use crate::base::json::{self, Fields, Json, JsonError, Path, Pos};
 use crate::base::messages::Message;
 use crate::keys;
@@ -233,7 +234,7 @@ impl Fences {
     #[must_use]
     pub fn to_text(&self) -> String {
         let epochs = self.epochs.iter().map(|(id, (epoch, _))| (id, epoch));
-        to_text(&epochs.collect::<BTreeMap<_, _>>())
+        to_text(&epochs.into_map())
     }
 }
 

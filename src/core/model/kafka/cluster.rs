@@ -6,6 +6,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use crate::base::collect::Collect;
+
 pub use super::command::{Command, PartitionSelector, Setup};
 use borsh::{BorshDeserialize, BorshSerialize};
 
@@ -131,7 +133,7 @@ impl Cluster {
                     .topics
                     .iter()
                     .map(|(topic, count)| (Arc::from(topic.as_str()), *count))
-                    .collect(),
+                    .into_map(),
             )),
             out: Outbox::new(setup.seed),
             recorded_states: None,

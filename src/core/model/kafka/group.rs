@@ -7,6 +7,7 @@ use std::sync::Arc;
 
 use borsh::{BorshDeserialize, BorshSerialize};
 
+use crate::base::collect::Collect;
 use crate::base::lookup::Lookup;
 use crate::base::time::TimerId;
 use crate::protocol::api::{Bytes, JoinedMember, Protocol};
@@ -220,7 +221,7 @@ impl Group {
     /// Returns the assignments by member id.
     pub(crate) fn assignments(&self) -> BTreeMap<Arc<str>, Bytes> {
         let members = self.members.iter();
-        members.map(|member| (member.id.clone(), member.assignment.clone())).collect()
+        members.map(|member| (member.id.clone(), member.assignment.clone())).into_map()
     }
 
     /// Selects the protocol with the most votes. Each member votes for its first protocol that all

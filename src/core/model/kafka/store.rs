@@ -11,6 +11,7 @@ use super::committed::CommittedState;
 use super::consumer::ConsumerGroup;
 use super::group::{Group, Member};
 use crate::assignor::Partition;
+use crate::base::collect::Collect;
 use crate::protocol::api::{Bytes, Protocol};
 
 /// Offsets by topic and partition.
@@ -212,7 +213,7 @@ impl Store {
     pub(crate) fn groups_with_offsets(&self) -> BTreeSet<Arc<str>> {
         let visible = self.offsets.keys();
         let pending = self.pending.values().flat_map(BTreeMap::keys);
-        visible.chain(pending).cloned().collect()
+        visible.chain(pending).cloned().into_set()
     }
 
     /// Restores the classic groups from their latest records.

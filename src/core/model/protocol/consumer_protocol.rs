@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 use crate::base::collect::grouped;
+use crate::base::sort::Sort;
 
 /// Partition indexes by topic, both sorted.
 pub type Partitions = BTreeMap<String, Vec<i32>>;
@@ -73,7 +74,7 @@ impl Subscription {
         let mut out = Writer::default();
         out.int16(self.version);
         let mut topics: Vec<&String> = self.topics.iter().collect();
-        topics.sort();
+        topics.order();
         out.count(topics.len());
         topics.into_iter().for_each(|topic| out.text(topic));
         out.bytes(self.user_data.as_deref());
@@ -113,7 +114,7 @@ impl Subscription {
                 for (topic, partitions) in from.partitions("ownedPartitions")? {
                     let of_topic = owned.entry(topic).or_default();
                     of_topic.extend(partitions);
-                    of_topic.sort();
+                    of_topic.order();
                 }
                 owned
             } else {

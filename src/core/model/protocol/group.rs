@@ -6,6 +6,8 @@ use std::sync::Arc;
 use borsh::{BorshDeserialize, BorshSerialize};
 use serde::Serialize;
 
+use crate::base::collect::Collect;
+use crate::base::sort::Sort;
 use crate::protocol::api::consumer_group::{DescribedConsumerGroup, GroupType};
 use crate::protocol::api::{ApiKey, Bytes, JoinedMember, Protocol};
 use crate::protocol::consumer_protocol::{Assignment, Subscription};
@@ -112,11 +114,11 @@ pub trait ResidentGroup {
             let mut topics = Assignment::decode(&bytes).ok()?.partitions;
             topics.retain(|(_, partitions)| !partitions.is_empty());
             for (_, partitions) in &mut topics {
-                partitions.sort();
+                partitions.order();
             }
             Some((member, topics))
         };
-        self.assignments().into_iter().filter_map(decode).collect()
+        self.assignments().into_iter().filter_map(decode).into_map()
     }
 }
 

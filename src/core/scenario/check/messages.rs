@@ -2,18 +2,18 @@
 
 use std::collections::BTreeSet;
 
+use orrery_model::base::collect::Collect;
 use orrery_model::base::json::Json;
 use orrery_model::base::messages::Message;
 use orrery_model::protocol::api::node_id;
 
 use super::context::field;
-use crate::Flavor;
 use crate::error::{Path, Problem};
-use crate::keys;
 use crate::value::brief_text;
+use crate::{Flavor, keys};
 
 pub(super) fn no_broker(id: &str, known: &[String]) -> Message {
-    let known: BTreeSet<_> = known.iter().map(String::as_str).collect();
+    let known: BTreeSet<_> = known.iter().map(String::as_str).into_set();
     let known: Vec<_> = known.into_iter().collect();
     Message::new(keys::SCENARIO_BROKER_UNKNOWN)
         .with("value", brief_text(id))

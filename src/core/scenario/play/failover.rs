@@ -1,9 +1,9 @@
 //! Automatic failover: the field that switches it on, and the groups that wait for it in vain.
 
 use std::borrow::Cow;
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use orrery_model::base::collect::Collect;
 use orrery_model::base::json::{Json, Kind, Member};
 use orrery_model::base::time::Millis;
 use orrery_model::kaas::command::Clock;
@@ -35,7 +35,7 @@ impl NoFailover {
     #[must_use]
     pub fn of(simulation: &Simulation) -> Option<Self> {
         let consumers = simulation.clients().iter();
-        let groups = BTreeSet::from_iter(consumers.map(|(_, own)| own.settings().group.clone()));
+        let groups = consumers.map(|(_, own)| own.settings().group.clone()).into_set();
         Self::among(simulation, Vec::from_iter(groups))
     }
 

@@ -6,6 +6,7 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use orrery_model::base::cast::{u32_of, u64_of, usize_of};
+use orrery_model::base::collect::Collect;
 use orrery_model::base::error::ModelError;
 use orrery_model::base::limits::{EVENTS_MAX, within};
 use orrery_model::base::messages::Message;
@@ -468,7 +469,7 @@ fn drop_routine_heartbeats(events: &mut Vec<Event>) {
         }
         _ => None,
     });
-    let notable: BTreeSet<_> = notable.collect();
+    let notable: BTreeSet<_> = notable.into_set();
     events.retain(|event| match &event.what {
         EventKind::Answered { request, .. }
             if is_group_heartbeat(event) && notable.contains(request) =>

@@ -5,8 +5,9 @@ use std::sync::Arc;
 
 use orrery_model::assignor::Partition;
 use orrery_model::base::cast::u64_of;
-use orrery_model::base::collect::grouped;
+use orrery_model::base::collect::{Collect, grouped};
 use orrery_model::base::json::{self, Json};
+use orrery_model::base::sort::Sort;
 use orrery_model::base::time::Millis;
 use orrery_model::client::positions::name;
 use orrery_model::client::{Clients, Consumer, Positions};
@@ -245,11 +246,11 @@ fn readers(clients: &Clients, group: &str) -> Json {
         partitions.map(move |partition| (partition.clone(), id.clone()))
     });
     let mut held = grouped(held);
-    held.sort_by(|(left, _), (right, _)| left.cmp(right));
+    held.order_by(|(left, _), (right, _)| left.cmp(right));
     let most = held.iter().map(|(_, readers)| readers.len()).max();
-    let read: BTreeSet<&Partition> = held.iter().map(|(partition, _)| partition).collect();
+    let read: BTreeSet<&Partition> = held.iter().map(|(partition, _)| partition).into_set();
     let wanted: BTreeSet<Partition> =
-        own().flat_map(|(_, client)| client.subscribed_partitions()).collect();
+        own().flat_map(|(_, client)| client.subscribed_partitions()).into_set();
     let unread = wanted.iter().filter(|partition| !read.contains(partition));
     object([
         ("unread", number(u64_of(unread.count()))),

@@ -6,6 +6,7 @@ use orrery_model::base::cast::{u32_of, u64_of, usize_of};
 use orrery_model::base::json::Json;
 use orrery_model::base::limits::EVENTS_MAX;
 use orrery_model::base::messages::Message;
+use orrery_model::base::sort::Sort;
 use orrery_model::base::time::Millis;
 use orrery_model::protocol::event::{Event, EventKind};
 use orrery_model::sim::{Exchange, Observer, Output, Retention, Simulation, System};
@@ -17,13 +18,12 @@ use super::player::{StepObserver, play};
 use super::query::Observed;
 use super::report::{Failure, RunReport};
 use super::resolve::{Usage, resolve, response_json, response_json_for};
-use crate::Scenario;
-use crate::keys;
 use crate::pattern::differences;
 use crate::step::{
     Action, Answer, CountQuery, Expectation, ExpectedResponse, Moment, StateQuery, Step, Until,
 };
 use crate::value::{NULL, OneLine, number, string};
+use crate::{Scenario, keys};
 
 /// How many related events a failure lists.
 const EVENTS_SHOWN: usize = 5;
@@ -81,7 +81,7 @@ pub fn run_with(
         // A failure lists its last related events, which may be old traffic.
         return run_with(scenario, seed, RunOptions { drops_traffic: false, ..options });
     }
-    assertions.failures.sort_by_key(|failure| failure.step);
+    assertions.failures.order_by_key(|failure| failure.step);
     for failure in &mut assertions.failures {
         failure.step = u32_of(scenario.written_index(usize_of(failure.step)));
     }

@@ -5,6 +5,7 @@ use std::borrow::Cow;
 use orrery_model::base::cast::{u32_of, u64_of, usize_of};
 use orrery_model::base::json::Json;
 use orrery_model::base::messages::Message;
+use orrery_model::base::sort::Sort;
 use orrery_model::base::time::Millis;
 use orrery_model::kaas::routing::OFFSETS_PARTITIONS;
 use orrery_model::protocol::Elections;
@@ -12,7 +13,6 @@ use orrery_model::protocol::Elections;
 use super::record::problem;
 use crate::error::Path;
 use crate::fields::is_foreign;
-use crate::keys;
 use crate::step::Action;
 use crate::syntax::{self, Content};
 use crate::value::{array, number, object, string, truth, without};
@@ -21,7 +21,9 @@ use crate::written::{
     BrokerOrNull, ClusterCommand, ClusterStep, OffsetsPartitions, OneOrMany, PartitionSelection,
     WrittenStep,
 };
-use crate::{Flavor, ParseOptions, Scenario, ScenarioError, checked, is_touch_step, touched_group};
+use crate::{
+    Flavor, ParseOptions, Scenario, ScenarioError, checked, is_touch_step, keys, touched_group,
+};
 
 /// A scenario translated to the other system.
 #[derive(Clone, Debug, PartialEq)]
@@ -61,7 +63,7 @@ pub fn translate(scenario: &Scenario) -> Result<Translation, ScenarioError> {
         return Err(ScenarioError { problems: vec![problem(scenario, 0, message)] });
     }
     // The sort is stable, so steps of one millisecond keep their order.
-    steps.sort_by_key(|(one, _)| *one);
+    steps.order_by_key(|(one, _)| *one);
     let head = &scenario.head;
     let is_kafka = head.flavor == Flavor::Kafka;
     let [brokers, topics] = match is_kafka {

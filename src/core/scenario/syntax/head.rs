@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use orrery_model::base::collect::Collect;
 use orrery_model::base::json::de::{Entries, Node};
 use orrery_model::base::json::{self, Json};
 use orrery_model::base::limits::OFFSETS_PARTITIONS_MAX;
@@ -114,7 +115,7 @@ impl HeadSyntax {
                 None => default_brokers(rows("brokers"), self.flavor),
             },
             topics: Some(match self.topics {
-                Some(topics) => topics.0.into_iter().collect(),
+                Some(topics) => topics.0.into_iter().into_map(),
                 None => default_topics(rows("partitions")),
             }),
             clock: self.clock.unwrap_or_default(),
@@ -179,8 +180,8 @@ fn kafka_setup(
     for (key, value) in settings {
         setup.config.set(key, value);
     }
-    let leaders: BTreeMap<_, _> = leaders.into_iter().flat_map(|leaders| leaders.0).collect();
-    let replicas: BTreeMap<_, _> = replicas.into_iter().flat_map(|lists| lists.0).collect();
+    let leaders: BTreeMap<_, _> = leaders.into_iter().flat_map(|leaders| leaders.0).into_map();
+    let replicas: BTreeMap<_, _> = replicas.into_iter().flat_map(|lists| lists.0).into_map();
     // A count above the limit is reported later, by the checks of the head.
     let partitions = setup.config.offsets_topic_num_partitions;
     for partition in 0..partitions.min(OFFSETS_PARTITIONS_MAX) {
@@ -196,7 +197,7 @@ fn kafka_setup(
 }
 
 fn volume(file: &Json, snapshot: &[(String, String)]) -> BTreeMap<String, String> {
-    let mut files: BTreeMap<_, _> = snapshot.iter().cloned().collect();
+    let mut files: BTreeMap<_, _> = snapshot.iter().cloned().into_map();
     for member in file.get("volume").map(members).unwrap_or_default() {
         let content = match member.value.as_str() {
             Some(text) => text.to_owned(),
@@ -224,7 +225,7 @@ fn default_topics(rows: &[Json]) -> BTreeMap<String, u32> {
     topics_of(partitions)
         .into_iter()
         .map(|(topic, count)| (topic.to_owned(), saturate(count)))
-        .collect()
+        .into_map()
 }
 
 const KAFKA_ONLY: &[&str] = &["offsetsLeaders", "offsetsReplicas"];

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use orrery_model::base::json::{Json, Kind};
+use orrery_model::base::sort::Sort;
 use orrery_model::protocol::api::{
     Bytes, CommittedOffset, FetchedGroup, FindCoordinator, Heartbeat, Identity, InitProducerId,
     JoinGroup, LeaveGroup, ListGroups, Marker, OffsetCommit, OffsetDelete, OffsetFetch, Producer,
@@ -282,7 +283,7 @@ fn partitions_of(given: &Json) -> Partitions {
         let mut partitions: Vec<i32> = partitions
             .filter_map(|index| integer(index).and_then(|index| i32::try_from(index).ok()))
             .collect();
-        partitions.sort();
+        partitions.order();
         all.insert(topic.key.clone(), partitions);
     }
     all

@@ -1,5 +1,6 @@
 //! Writes a response as JSON.
 
+use orrery_model::base::collect::Collect;
 use orrery_model::base::json::{Json, Kind, Member};
 use orrery_model::protocol::api::{
     Coordinator, DescribedGroup, ErrorCode, GroupOffsets, JoinGroupResponse, LeaveGroupResponse,
@@ -234,7 +235,7 @@ fn decode(json: &mut Json) {
                             .map(|read| subscription(&read)),
                         _ => Assignment::decode(&bytes_of(text))
                             .ok()
-                            .map(|read| partitions(&read.partitions.into_iter().collect())),
+                            .map(|read| partitions(&read.partitions.into_iter().into_map())),
                     };
                     decoded.extend(value.map(|value| Member {
                         key: (*name).to_owned(),

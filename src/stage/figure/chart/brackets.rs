@@ -1,12 +1,13 @@
 //! The brackets that say how long partitions waited, and for which timer.
 
 use std::cmp::Reverse;
-use std::collections::BTreeSet;
 use std::ops::Range;
 
 use orrery_measure::ownership::{Consumption, Interval, TimerWait};
+use orrery_model::base::collect::Collect;
 use orrery_model::base::duration;
 use orrery_model::base::messages::Message;
+use orrery_model::base::sort::Sort;
 use orrery_model::base::time::Millis;
 
 use super::Track;
@@ -42,11 +43,11 @@ struct Bracket {
 /// A bracket for each timer, the longest first. One that starts with a gap and explains half of it spans that gap.
 fn brackets(track: &Track) -> Vec<Bracket> {
     let mut gaps = Vec::from_iter(track.gaps());
-    gaps.sort_by_key(|gap| Reverse(gap.end - gap.start));
+    gaps.order_by_key(|gap| Reverse(gap.end - gap.start));
     gaps.dedup_by_key(|gap| (gap.start, gap.end));
     let rows = track.ownership.rows.iter().zip(track.intervals.iter());
     let open = rows.filter_map(|(row, intervals)| intervals.last().filter(|_| row.is_waiting()));
-    let open = BTreeSet::from_iter(open.map(|gap| (gap.start, gap.end)));
+    let open = open.map(|gap| (gap.start, gap.end)).into_set();
     let whole = |gap: &Interval, setting, has_rebalance| Bracket {
         has_rebalance,
         is_open: open.contains(&(gap.start, gap.end)),
@@ -81,7 +82,7 @@ fn brackets(track: &Track) -> Vec<Bracket> {
         }
     };
     let mut all = Vec::from_iter(track.ownership.waits.iter().map(of_wait));
-    all.sort_by_key(|bracket| Reverse(length(&bracket.time)));
+    all.order_by_key(|bracket| Reverse(length(&bracket.time)));
     // The longest gap gets a bracket of its own, unless timers explain half of it.
     let is_explained = |gap: &&&Interval| {
         let times = all.iter().map(|bracket| &bracket.time);

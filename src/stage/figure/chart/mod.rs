@@ -1,6 +1,7 @@
 //! The ownership chart: who consumed each partition when, and the lag. Several runs share its scales.
 
 use orrery_measure::answer::Metric;
+use orrery_model::base::sort::Sort;
 mod actions;
 mod brackets;
 mod deployment;
@@ -305,7 +306,7 @@ impl Chart {
             if let Some(stretch) = &track.stretch {
                 scale.draw_stretch(stretch, area, &mut part);
                 // The names stay legible.
-                part.shapes.sort_by_key(|shape| shape.text_area().is_some());
+                part.shapes.order_by_key(|shape| shape.text_area().is_some());
             }
             actions::draw(frame, track, &scale, area, &mut part);
             part.description = summary::sentence(frame, track);

@@ -8,6 +8,7 @@ use std::sync::Arc;
 use orrery_measure::ownership::{Consumption, Interval, Row};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
+use orrery_model::base::sort::Sort;
 use orrery_model::base::time::Millis;
 
 use super::{Track, lag};
@@ -311,7 +312,7 @@ impl<'s> Rows<'s> {
                     && self.row_height < LABELLED_HEIGHT
                     && one.partition.topic == next.partition.topic
             }));
-        labels.sort_by_key(|chunk| chunk.iter().all(|(is_hit, ..)| !is_hit));
+        labels.order_by_key(|chunk| chunk.iter().all(|(is_hit, ..)| !is_hit));
         let mut taken = Vec::new();
         for ((is_hit, top, first), (_, bottom, last)) in
             labels.into_iter().filter_map(|chunk| chunk.first().zip(chunk.last()))
@@ -398,7 +399,7 @@ fn most_harmed_at_once(track: &Track) -> u64 {
         track.intervals.iter().flatten().filter(|interval| harm(interval.consumption).is_some());
     let mut edges =
         Vec::from_iter(harmed.flat_map(|interval| [(interval.start, 1), (interval.end, -1)]));
-    edges.sort_unstable();
+    edges.order();
     let counts = edges.into_iter().scan(0_u64, |count, (_, change)| {
         *count = count.saturating_add_signed(change);
         Some(*count)

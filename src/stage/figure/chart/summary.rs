@@ -1,13 +1,14 @@
 //! A run's name and totals.
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use orrery_measure::answer::Metric;
 use orrery_measure::ownership::{Backlog, Consumption, Lag, Ownership};
 use orrery_model::base::cast::u64_of;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::duration;
 use orrery_model::base::messages::{Key, Message};
+use orrery_model::base::sort::Sort;
 use orrery_model::base::time::Millis;
 
 use super::{HEADING_HEIGHT, Track};
@@ -109,7 +110,7 @@ impl Track {
         };
         (self.kept, self.is_abridged) = (changes.map(around).collect(), true);
         let times = self.kept.iter().flat_map(|time| time.clone().step_by(LAG_SAMPLE_MS));
-        for at in BTreeSet::from_iter(times) {
+        for at in times.into_set() {
             let rows = history.rows.iter().map(|row| history.backlog(row, self.workload, at));
             let total = Backlog {
                 lag: rows.clone().map(|row| row.lag).sum(),
@@ -117,7 +118,7 @@ impl Track {
             };
             self.lag.samples.push((at, total));
         }
-        self.lag.samples.sort_by_key(|(at, _)| *at);
+        self.lag.samples.order_by_key(|(at, _)| *at);
     }
 }
 

@@ -3,6 +3,7 @@
 //! In the full form the route runs down through three rows to one row of cards. Where those do not fit,
 //! the route is three boxes, and the cards are a grid.
 
+use orrery_model::base::sort::Sort;
 use orrery_scenario::walkthrough::Part;
 use orrery_session::broker_order;
 
@@ -307,10 +308,10 @@ impl Layout {
         let gap = gap(cards.len());
         let mut order = Vec::from_iter(cards.iter().enumerate());
         if !is_free {
-            order.sort_by_key(|(_, card)| !card.has_changed(context));
+            order.order_by_key(|(_, card)| !card.has_changed(context));
             order.truncate(columns * slots(room.height + gap, TILE.1 + gap));
         }
-        order.sort_by_cached_key(|(_, card)| {
+        order.order_by_cached_key(|(_, card)| {
             let place = card.broker.map(|broker| broker_order(&broker.id));
             // Compared runs keep one order, and so do cards that are in view together.
             let comes_later = context.is_phone()

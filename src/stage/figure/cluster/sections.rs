@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::natural_key;
+use orrery_model::base::sort::Sort;
 use orrery_model::kaas::assignment::Health;
 use orrery_session::{Decider, PhaseKind, SceneBroker, SceneGroup};
 
@@ -207,7 +208,7 @@ pub(super) fn of<'a>(
         let heading = heading(context, kind, &groups, is_down && here.is_some());
         groups.retain(|(index, _)| context.is_shown(*index));
         // Harmed groups keep their names if not all fit.
-        groups.sort_by_cached_key(|(index, _)| {
+        groups.order_by_cached_key(|(index, _)| {
             let id = &scene.groups.get(*index)?.id;
             Some((Reverse(state.harm(id).map(|harm| harm.is_error)), natural_key(id)))
         });
@@ -222,7 +223,7 @@ pub(super) fn of<'a>(
     };
     let mut sections = Vec::from_iter(lists.into_iter().filter_map(section));
     if context.is_crowded || context.is_phone() {
-        sections.sort_by_key(Section::rank);
+        sections.order_by_key(Section::rank);
     }
     sections
 }
@@ -355,7 +356,7 @@ pub(super) fn draw(
         && folded.iter().all(|section| section.kind != Kind::Stale);
     let names = height(listed.iter().copied(), spacing, body.width, FOLDED);
     if level.is_none() && (!gives_way || names > body.height) {
-        listed.sort_by_key(|section| (section.rank(), section.followed(context).is_none()));
+        listed.order_by_key(|section| (section.rank(), section.followed(context).is_none()));
         if !gives_way && 3 * headings <= body.height {
             bottom -= headings;
         }

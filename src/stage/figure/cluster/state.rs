@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use orrery_measure::answer::Diagnosed;
 use orrery_model::base::cast::u32_of;
+use orrery_model::base::collect::Collect;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::ownership::View;
 use orrery_model::protocol::event::{Event, EventKind};
@@ -139,7 +140,7 @@ impl<'a> ClusterState<'a> {
         let drops = events.filter(|event| {
             matches!(event.what, EventKind::GroupLost { .. } | EventKind::GroupRelinquished { .. })
         });
-        drops.filter_map(|event| event.group.as_deref()).collect()
+        drops.filter_map(|event| event.group.as_deref()).into_set()
     }
 
     /// The brokers that the last action has removed.

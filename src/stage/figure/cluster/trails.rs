@@ -2,8 +2,9 @@
 //! The arrows are drawn only if they cover every move and none crosses another. The cards name each origin anyway.
 
 use std::cmp::Reverse;
-use std::collections::BTreeSet;
 use std::sync::Arc;
+
+use orrery_model::base::collect::Collect;
 
 use super::layout::Layout;
 use super::{Context, exchange};
@@ -31,7 +32,7 @@ pub(super) fn draw(
         _ => None,
     }));
     let moved = context.scene.groups.iter().filter(|group| group.moved);
-    let ways = BTreeSet::from_iter(moved.map(|group| (&group.moved_from, &group.coordinator)));
+    let ways = moved.map(|group| (&group.moved_from, &group.coordinator)).into_set();
     if lines.len() != ways.len() {
         if !layout.form.has_lane || exchange::uses_lane(context) {
             return None;
@@ -80,7 +81,7 @@ fn through_lane(ways: &[(Area, Area)]) -> Option<Vec<Line>> {
             let is_right = other.x > card.x;
             Some(((is_right, Reverse(other.x)), index))
         });
-        let ends = BTreeSet::from_iter(ends);
+        let ends = ends.into_set();
         let place = ends.iter().take_while(|(_, index)| *index != way).count();
         card.x + card.width * px(place + 1) / px(ends.len() + 1)
     };

@@ -8,6 +8,7 @@ use orrery_model::base::cast::u64_of;
 use orrery_model::base::duration::{self, Clock};
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
+use orrery_model::base::sort::Sort;
 use orrery_scenario::walkthrough::Part;
 use orrery_session::view::inspect::Activity;
 
@@ -62,7 +63,7 @@ pub(super) fn draw<'s>(
     });
     let mut members = Vec::from_iter(&state.members);
     let order = order(canvas.options.ownership);
-    members.sort_by_key(|member| order.iter().take_while(|id| ***id != *member.id).count());
+    members.order_by_key(|member| order.iter().take_while(|id| ***id != *member.id).count());
     let cards: Vec<_> = members.into_iter().zip(areas).collect();
     let names_held = coordinator.is_none() && state.shows(Part::Requests);
     let drawn = cards.iter().map(|(member, area)| card(canvas, member, *area, names_held));
@@ -94,7 +95,7 @@ fn order(history: &Ownership) -> Vec<&str> {
         }
     }
     let mut owners = Vec::from_iter(last);
-    owners.sort_by_key(|(_, (_, number))| *number);
+    owners.order_by_key(|(_, (_, number))| *number);
     let ids = owners.into_iter().filter_map(|(owner, _)| history.consumers.get(owner));
     ids.map(|id| &**id).collect()
 }

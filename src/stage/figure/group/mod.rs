@@ -16,6 +16,7 @@ use std::sync::Arc;
 use orrery_measure::ownership::{Ownership, Workload};
 use orrery_model::base::messages::Key;
 use orrery_model::base::names::natural_key;
+use orrery_model::base::sort::Sort;
 use orrery_model::base::time::Millis;
 use orrery_scenario::walkthrough::Part;
 
@@ -158,6 +159,6 @@ impl Canvas<'_> {
 
 /// Gives each consumer its position, and so its colour, in all figures.
 pub(super) fn sort_for_colours(consumers: &mut Vec<Arc<str>>) {
-    consumers.sort_by_cached_key(|id| natural_key(id));
+    consumers.order_by_cached_key(|id| natural_key(id));
     consumers.dedup();
 }

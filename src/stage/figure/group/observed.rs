@@ -1,9 +1,10 @@
 //! Adds what a lab has seen of real consumers to a group's state.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use orrery_measure::ownership::{Consumption, Observed};
+use orrery_model::base::collect::Collect;
 use orrery_model::base::duration;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
@@ -25,12 +26,12 @@ pub(super) fn apply(
 ) {
     let is_present = observed.end <= now + PRESENT_MS;
     let rows: BTreeMap<_, _> =
-        observed.rows.iter().map(|row| ((&row.topic, row.partition), row)).collect();
+        observed.rows.iter().map(|row| ((&row.topic, row.partition), row)).into_map();
     let stopped = observed
         .members
         .iter()
         .filter(|member| member.stopped_at.is_some_and(|at| is_present || at <= now));
-    let stopped = BTreeSet::from_iter(stopped.map(|member| &member.name));
+    let stopped = stopped.map(|member| &member.name).into_set();
     for member in members.iter_mut().filter(|member| stopped.contains(&member.id)) {
         member.activity = Activity::Stopped;
     }

@@ -5,6 +5,7 @@ use orrery_model::base::cast::u64_of;
 use orrery_model::base::duration;
 use orrery_model::base::messages::{Key, Message, grouped};
 use orrery_model::base::names::shown;
+use orrery_model::base::sort::Sort;
 use orrery_model::base::time::Millis;
 use orrery_scenario::walkthrough::Part;
 use orrery_session::view::inspect::Activity;
@@ -60,7 +61,7 @@ pub(super) fn draw(
     let (state, pen) = (canvas.state, canvas.pen);
     let mut rows = rows(canvas);
     if cards.iter().any(|(_, card)| card.x == area.x) {
-        rows.sort_by_key(|row| !row.state.has_problem() && row.gap.is_none());
+        rows.order_by_key(|row| !row.state.has_problem() && row.gap.is_none());
     }
     let topic = state.partitions.first().map(|first| &first.partition.topic);
     let topic = topic.filter(|first| rows.iter().all(|row| row.state.partition.topic == **first));

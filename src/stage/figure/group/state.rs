@@ -5,8 +5,10 @@ use std::sync::Arc;
 
 use orrery_measure::ownership::Observed;
 use orrery_model::assignor::Partition;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::natural_key;
+use orrery_model::base::sort::Sort;
 use orrery_model::base::time::Millis;
 use orrery_model::client::{Consumer, Pause, State, partitions_of};
 use orrery_model::protocol::api::consumer_group::{GroupType, TopicPartitions};
@@ -162,7 +164,7 @@ impl GroupState {
             super::observed::apply(observed, simulation.now(), &mut members, &mut partitions);
         }
         if members.len() > MEMBER_ROWS_MAX {
-            members.sort_by_key(Member::is_gone);
+            members.order_by_key(Member::is_gone);
         }
         let is_fenced = members.iter().any(|member| member.activity == Activity::Fenced);
         let (states, trigger) = last_transition(events, id, cluster.group_state(id));
@@ -309,7 +311,7 @@ fn members(
     let view = CoordinatorView::new(simulation.system(), id);
     let sessions = inspect::session_ends(simulation.system(), id);
     let known = group.map(ResidentGroup::members).unwrap_or_default().into_iter();
-    let mut known: BTreeMap<_, _> = known.map(|member| (member.id.clone(), member)).collect();
+    let mut known: BTreeMap<_, _> = known.map(|member| (member.id.clone(), member)).into_map();
     let leader = group.and_then(ResidentGroup::leader).filter(|leader| !leader.is_empty());
     let (mut members, mut names) = (Vec::new(), BTreeMap::new());
     for consumer in consumers {
@@ -397,7 +399,7 @@ fn members(
         });
         names.insert(member_id, name);
     }
-    members.sort_by_cached_key(|member| natural_key(&member.id));
+    members.order_by_cached_key(|member| natural_key(&member.id));
     (members, names)
 }
 

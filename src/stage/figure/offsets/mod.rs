@@ -8,6 +8,7 @@ use std::sync::Arc;
 use orrery_measure::offset_rows::{in_file, memory_rows};
 use orrery_measure::ownership::commits;
 use orrery_model::base::cast::u64_of;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::{Message, grouped};
 use orrery_model::base::names::shown;
 use orrery_model::kaas::rules::LOAD_OFFSETS;
@@ -126,7 +127,7 @@ fn history(run: &Run, group: &str) -> BTreeMap<(Arc<str>, i32), PartitionOffsets
         };
         ((partition.topic, partition.partition), row)
     });
-    rows.collect()
+    rows.into_map()
 }
 
 /// Draws as many partitions as fit, at the height of the frame unless that is 0. `title` names the run beside others.

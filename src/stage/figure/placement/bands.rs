@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
+use orrery_model::base::collect::Collect;
 use orrery_model::base::time::Millis;
 use orrery_session::{Pause, PlacementState};
 
@@ -126,7 +127,7 @@ fn ribbons(
 ) -> Vec<(usize, i32)> {
     let mut ends = Vec::new();
     let stays = (0..rows.len()).map(|row| ((row, row, Kind::Stays), rows.count(before, row)));
-    let mut flows = BTreeMap::from_iter(stays);
+    let mut flows = stays.into_map();
     for ((from, to, kind), count) in &step.flows {
         let (from, to) = (rows.row_of(*from), to.map(|lane| rows.row_of(lane)));
         flows

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 
 use orrery_model::base::messages::{Key, Message};
+use orrery_model::base::sort::Sort;
 use orrery_model::base::time::Millis;
 use orrery_session::told_time;
 
@@ -35,7 +36,7 @@ struct Cost {
 
 fn costs_of(track: &Track) -> Vec<Cost> {
     let mut outages = Vec::from_iter(&track.outages);
-    outages.sort_by_key(|outage| Reverse(length(&outage.time)));
+    outages.order_by_key(|outage| Reverse(length(&outage.time)));
     let outages = outages.into_iter().map(|outage| {
         let is_open = outage.states.end == track.placement.states.len();
         Cost {
@@ -52,7 +53,7 @@ fn costs_of(track: &Track) -> Vec<Cost> {
         *known = std::cmp::max_by_key(pause, *known, |pause| length(&pause.time));
     }
     let mut pauses = Vec::from_iter(longest.into_values());
-    pauses.sort_by_key(|pause| Reverse(length(&pause.time)));
+    pauses.order_by_key(|pause| Reverse(length(&pause.time)));
     let pauses = pauses.into_iter().map(|pause| Cost {
         kind: Kind::Pause,
         lane: pause.lane,

@@ -1,8 +1,7 @@
 //! The words and numbers of a placement chart.
 
-use std::collections::BTreeSet;
-
 use orrery_model::base::cast::u64_of;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::duration;
 use orrery_model::base::messages::{Key, Message, grouped};
 use orrery_model::kaas::assignment::Health;
@@ -157,8 +156,7 @@ pub(super) fn key(frame: Frame, plots: &[Plot<'_>], traced: Option<&str>) -> Vec
     let text = |key: Key| Text::new(frame.say(key));
     let tracks = || plots.iter().map(|plot| plot.track);
     let flows = plots.iter().flat_map(|plot| plot.steps).flat_map(|step| step.flows.keys());
-    let mut kinds =
-        BTreeSet::from_iter(flows.map(|(.., kind)| *kind).filter(|kind| *kind != Kind::Stays));
+    let mut kinds = flows.map(|(.., kind)| *kind).filter(|kind| *kind != Kind::Stays).into_set();
     let mut outages = tracks().flat_map(|track| &track.outages);
     if outages.any(|outage| !outage.time.is_empty()) {
         kinds.insert(Kind::Outage);

@@ -2,6 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use orrery_model::base::sort::Sort;
+
 use super::Plot;
 use super::risk::Arrivals;
 use super::strokes::{Kind, Strokes};
@@ -33,7 +35,7 @@ pub(super) fn draw(
         }
         // A line arrives on the side that it comes from, so that it crosses few others.
         let mut arrivals = Vec::from_iter(&kinds);
-        arrivals.sort_by_key(|(group, (_, from, to))| {
+        arrivals.order_by_key(|(group, (_, from, to))| {
             let y = lines.get(group).and_then(|line| line.last()).map_or(0, |[_, (_, y)]| *y);
             if from.is_some() && from < to { -y } else { y }
         });

@@ -2,6 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use orrery_model::base::collect::Collect;
+
 use super::Plot;
 use crate::draw::{Colour, Point, Shape};
 
@@ -27,7 +29,7 @@ pub(super) fn is_marked(plot: &Plot<'_>) -> bool {
 
 pub(super) fn places(plot: &Plot<'_>, arrivals: &Arrivals) -> BTreeSet<Point> {
     let places = takeovers(plot).filter_map(|key| arrivals.get(&key));
-    places.copied().collect()
+    places.copied().into_set()
 }
 
 pub(super) fn mark(centre: Point) -> Shape {

@@ -4,6 +4,7 @@ use std::cmp::Reverse;
 use std::ops::Range;
 
 use orrery_model::base::cast::u64_of;
+use orrery_model::base::sort::Sort;
 use orrery_session::{Placement, PlacementState};
 
 use crate::draw::{LABELLED_HEIGHT, px, scaled, slots};
@@ -46,13 +47,13 @@ impl Rows {
         let (mut separate, mut others) = (used(placement), Vec::new());
         let named = slots(height, LABELLED_HEIGHT).max(1);
         if separate.len() > named {
-            separate.sort_by_cached_key(|lane| Reverse(significance(placement, *lane)));
+            separate.order_by_cached_key(|lane| Reverse(significance(placement, *lane)));
             let changing = separate.partition_point(|lane| significance(placement, *lane).0);
             let most = (changing + 1).min(slots(height, ROW_HEIGHT_MIN)).max(named);
             if separate.len() > most {
                 others = separate.split_off(most - 1);
             }
-            separate.sort_unstable();
+            separate.order();
         }
         let mut lanes = Vec::from_iter(separate.into_iter().map(|lane| vec![lane]));
         if !others.is_empty() {

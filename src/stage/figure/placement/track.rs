@@ -1,12 +1,14 @@
 //! A run, and the steps in which its groups change rows.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::Arc;
 
 use orrery_measure::plan::PlanStep;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
+use orrery_model::base::sort::Sort;
 use orrery_model::base::time::Millis;
 use orrery_scenario::Flavor;
 use orrery_session::{LaneChange, Outage, Placement, PlacementState, Run, Session, SoleAction};
@@ -243,9 +245,9 @@ impl Track {
                     .get(pause.state)
                     .is_some_and(|state| state.at == pause.time.start)
         });
-        let pausing = BTreeSet::from_iter(pausing.map(|pause| (pause.state, pause.group)));
+        let pausing = pausing.map(|pause| (pause.state, pause.group)).into_set();
         let last_pauses = placement.pauses.iter().map(|pause| (pause.group, pause.time.start));
-        let last_pauses = BTreeMap::from_iter(last_pauses);
+        let last_pauses = last_pauses.into_map();
         let pauses_later = |group, at| last_pauses.get(&group).is_some_and(|start| *start >= at);
         let kind = |index: usize, state: &PlacementState, change: &LaneChange| match change
             .from
@@ -278,7 +280,7 @@ impl Track {
             });
             let mut changes = Vec::from_iter(all);
             if same.len() > 1 {
-                changes.sort_by_key(|(change, _)| change.group);
+                changes.order_by_key(|(change, _)| change.group);
                 changes.dedup_by(|(later, later_kind), (first, kind)| {
                     if later.group == first.group {
                         (first.to, *kind) = (later.to, (*kind).max(*later_kind));

@@ -1,10 +1,11 @@
 //! Chooses which records of a partition get a cell. Long runs of alike records share one.
 
-use std::collections::BTreeSet;
 use std::ops::Range;
 
 use orrery_measure::ownership::PartitionRecords;
 use orrery_model::base::cast::u64_of;
+use orrery_model::base::collect::Collect;
+use orrery_model::base::sort::Sort;
 
 /// How many earlier records are shown even if the room is short.
 const LEAD_IN: u64 = 2;
@@ -28,7 +29,7 @@ pub(super) fn choose(records: &PartitionRecords, count: usize) -> Vec<Range<u64>
         .chain(marks)
         .chain([records.end])
         .filter(|offset| (start..=records.end).contains(offset));
-    let bounds = BTreeSet::from_iter(bounds);
+    let bounds = bounds.into_set();
     let runs = bounds.iter().zip(bounds.iter().skip(1)).map(|(start, end)| (*start..*end, 1));
     let mut runs = Vec::from_iter(runs);
     runs.drain(..runs.len().saturating_sub(count));
@@ -38,7 +39,7 @@ pub(super) fn choose(records: &PartitionRecords, count: usize) -> Vec<Range<u64>
     spare -= lead_in;
     // Spare cells go to the shortest runs first, so that those show every record.
     let mut by_length = Vec::from_iter(runs.iter_mut());
-    by_length.sort_by_key(|(run, _)| run.end - run.start);
+    by_length.order_by_key(|(run, _)| run.end - run.start);
     for (left, (run, cells)) in (1..=u64_of(by_length.len())).rev().zip(by_length) {
         let more = (run.end - run.start - 1).min(spare / left);
         (*cells, spare) = (1 + more, spare - more);

@@ -6,6 +6,7 @@ mod row;
 use orrery_measure::ownership::{Ownership, PartitionRecords, Row};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
+use orrery_model::base::sort::Sort;
 use orrery_model::base::time::Millis;
 use orrery_scenario::walkthrough::Part;
 
@@ -140,7 +141,7 @@ fn shown_rows(ownership: &Ownership, now: Millis) -> Vec<(&Row, PartitionRecords
         .filter(|row| !row.is_created_after(now))
         .filter_map(|row| Some((row, ownership.partition_records(row, now)?)));
     let mut rows = Vec::from_iter(rows);
-    rows.sort_by_cached_key(|(_, records)| {
+    rows.order_by_cached_key(|(_, records)| {
         let is_read = records.reads.last().is_none_or(|last| last.is_current);
         (
             records.lost.is_none(),

@@ -8,6 +8,7 @@ use std::ops::Range;
 
 use orrery_model::base::duration::{self, Clock};
 use orrery_model::base::messages::Message;
+use orrery_model::base::sort::Sort;
 use orrery_model::base::time::Millis;
 use orrery_session::{Phase, PhaseKind, Position, Session};
 
@@ -60,7 +61,7 @@ impl TimeScale {
         mut busy: Vec<Range<Millis>>,
     ) -> Self {
         let time = time.start..time.end.max(time.start + 1);
-        busy.sort_unstable_by_key(|period| period.start);
+        busy.order_by_key(|period| period.start);
         let (mut idle, mut since) = (Vec::new(), time.start);
         for period in busy.into_iter().chain(std::iter::once(time.end..time.end)) {
             let gap = since..period.start.min(time.end);
@@ -71,9 +72,9 @@ impl TimeScale {
         }
         let eventful = length(&time) - idle.iter().map(length).sum::<Millis>();
         idle.retain(|gap| eventful > 0 && length(gap) > eventful / 2);
-        idle.sort_by_key(|gap| Reverse(length(gap)));
+        idle.order_by_key(|gap| Reverse(length(gap)));
         idle.truncate(slots(right - left, WIDTH_PER_BREAK));
-        idle.sort_by_key(|gap| gap.start);
+        idle.order_by_key(|gap| gap.start);
         let kept = length(&time) - idle.iter().map(length).sum::<Millis>();
         // Some of the idle time stays on both sides, to show the state that lasts through the break.
         let shorten = |gap: Range<Millis>| {
@@ -344,7 +345,7 @@ fn draw_tick(
 /// The areas of a chart's texts, from the top.
 pub(crate) fn labels(chart: &Figure) -> Vec<Area> {
     let mut areas = Vec::from_iter(chart.all_shapes().into_iter().filter_map(Shape::text_area));
-    areas.sort_by_key(|area| area.y);
+    areas.order_by_key(|area| area.y);
     areas
 }
 

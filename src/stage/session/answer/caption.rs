@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use orrery_measure::answer::{Answer, Metric, Tone, sentence};
 use orrery_model::base::cast::u64_of;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
 use orrery_scenario::walkthrough::FigureKind;
@@ -173,7 +174,7 @@ impl Session {
         }
         let scope = ended.slide_scope(false);
         let exposed = scope.map(|scope| RunSummary::exposed_in(&ended, ended.primary(), &scope));
-        exposed.unwrap_or_default().into_keys().collect()
+        exposed.unwrap_or_default().into_keys().into_set()
     }
 
     fn slide_summary(&self, is_total: bool, group: Option<&str>) -> Option<RunSummary> {

@@ -3,6 +3,7 @@
 use orrery_measure::answer::{Amount, Answer, Metric, Tone, Worse};
 use orrery_measure::experiment::{Column, Measured, Table, Unit};
 use orrery_model::base::messages::Message;
+use orrery_model::base::sort::Sort;
 use orrery_model::protocol::design::DesignRule;
 use orrery_scenario::variant_name;
 
@@ -266,6 +267,6 @@ fn differing_rows(table: &Table, both: [&RunSummary; 2]) -> Vec<Metric> {
     let longer = both.into_iter().max_by_key(|summary| summary.metrics().count());
     let all = COUNTS.into_iter().chain(longer.into_iter().flat_map(RunSummary::metrics));
     let mut rows = Vec::from_iter(all.filter(differs));
-    rows.sort_by_key(|metric| (!is_known(table, *metric), metric.weight()));
+    rows.order_by_key(|metric| (!is_known(table, *metric), metric.weight()));
     rows
 }

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use orrery_model::base::sort::Sort;
 use orrery_model::base::time::Millis;
 use orrery_model::kaas::offsets::parse_key;
 use orrery_model::protocol::event::{Event, EventKind};
@@ -32,7 +33,7 @@ impl Session {
         let moves = takeovers(placement, states, run.position()).into_iter();
         let moves = moves.flat_map(|(state, all)| all.into_iter().map(move |one| (state, one)));
         let mut moves = Vec::from_iter(moves.filter(|(_, (id, _))| headline.exposed.contains(id)));
-        moves.sort_by_key(|(_, (id, _))| Some(&**id) != followed);
+        moves.order_by_key(|(_, (id, _))| Some(&**id) != followed);
         // Restoring a state is slow, so only one is tried.
         let (first, _) = *moves.first()?;
         let simulation = run.playback().state_at(first.frames);

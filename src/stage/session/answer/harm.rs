@@ -8,6 +8,7 @@ use orrery_measure::experiment::{Measured, Trace, Weight};
 use orrery_measure::ownership::disruption::Disruption;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Key, Message};
+use orrery_model::base::sort::Sort;
 use orrery_model::base::time::Millis;
 use orrery_model::client::State;
 use orrery_model::kaas::assignment::Health;
@@ -192,7 +193,7 @@ impl Harms {
             Some((id.clone(), consumer.last_error().filter(|_| is_new)?))
         });
         stopped.extend(fenced);
-        stopped.sort_by(|(one, _), (other, _)| one.cmp(other));
+        stopped.order_by(|(one, _), (other, _)| one.cmp(other));
         stopped.dedup_by(|(one, _), (other, _)| one == other);
         let trace = Trace {
             lost: offsets_overwritten(now, start),

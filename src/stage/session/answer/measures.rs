@@ -1,10 +1,10 @@
 //! What a run's trace gets from the placement of its groups, so that two designs can be compared.
 
-use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::Arc;
 
 use orrery_measure::experiment::{Coordination, Metric, Trace};
+use orrery_model::base::collect::Collect;
 use orrery_model::client::State;
 use orrery_model::kaas::cluster::Committer;
 
@@ -44,7 +44,7 @@ impl Session {
                 true => summary.exposed.clone(),
                 false => exposed_groups(self, run, actions.clone(), Some(committer)),
             };
-            let mut groups = BTreeSet::from_iter(exposed.into_keys());
+            let mut groups = exposed.into_keys().into_set();
             groups.extend(summary.harms.lost.iter().cloned());
             groups.len()
         };

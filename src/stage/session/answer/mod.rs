@@ -30,6 +30,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use orrery_measure::answer::{Answer, Tone};
+use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::cluster::Loss;
 use orrery_model::protocol::rules::Rules;
@@ -117,7 +118,7 @@ impl Session {
             answer,
             brief,
             summaries,
-            exposed: Arc::new(losses.keys().cloned().collect()),
+            exposed: Arc::new(losses.keys().cloned().into_set()),
             losses,
             outcome: self.outcome(self.primary().flavor()),
             design: self.design(),

@@ -3,6 +3,7 @@
 use orrery_measure::answer::sentence;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
+use orrery_model::base::sort::Sort;
 use orrery_model::base::time::Millis;
 use orrery_model::protocol::event::EventKind;
 
@@ -30,7 +31,7 @@ impl Session {
                 failed.into_iter().map(|(id, error)| (event.at, consumer_failure(&[id], error))),
             );
         }
-        all.sort_by_key(|(at, _)| *at);
+        all.order_by_key(|(at, _)| *at);
         let line = |instant: &[(Millis, Message)]| {
             let text = sentences(instant.iter().map(|(_, text)| Some(text.clone())))?;
             Some((instant.first()?.0, text))

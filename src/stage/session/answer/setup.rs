@@ -1,8 +1,8 @@
 //! What a scenario asks for and does not get: a request that is refused, and a topic that does not exist.
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use orrery_model::base::collect::Collect;
 use orrery_model::protocol::api::{ApiKey, ErrorCode};
 use orrery_model::protocol::event::EventKind;
 
@@ -38,6 +38,6 @@ impl RunSummary {
             self.actions().any(|kind| *kind == ActionKind::DeleteTopic(topic.clone()))
         };
         let missing = wanted.filter(|topic| !known.contains_key(*topic) && !is_deleted(topic));
-        Vec::from_iter(BTreeSet::from_iter(missing.cloned()))
+        Vec::from_iter(missing.cloned().into_set())
     }
 }

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
 
@@ -60,7 +61,7 @@ impl Session {
             at: action.at,
             label: self.label(&action.kind),
             first_state: run.placement().states_of(index..index).start,
-            exposed: (RunSummary::new(&ended, own, &scope).exposed.into_keys()).collect(),
+            exposed: (RunSummary::new(&ended, own, &scope).exposed.into_keys()).into_set(),
         })
     }
 }

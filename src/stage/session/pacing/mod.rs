@@ -8,6 +8,8 @@ mod reading;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
+use orrery_model::base::collect::Collect;
+use orrery_model::base::sort::Sort;
 use orrery_model::base::time::Millis;
 
 use super::settle::is_significant;
@@ -130,11 +132,11 @@ impl Session {
         let (stops, end) = (&self.timeline.stops, self.end());
         let chains = (self.timeline.phases).chunk_by(|one, next| one.action == next.action);
         let phases = chains.filter(|chain| chain.len() > 1).flatten();
-        let phases = BTreeMap::from_iter(phases.map(|phase| (phase.position, phase.kind)));
+        let phases = phases.map(|phase| (phase.position, phase.kind)).into_map();
         let motions = self.motions();
         let mut positions = changes(stops, self.runs(), end);
         positions.extend(phases.keys().chain(motions.keys()));
-        positions.sort();
+        positions.order();
         positions.dedup();
         let next_times = positions.iter().skip(1).map(|next| next.now).chain([end]);
         let keyframe = |(&position, next): (&Position, Millis)| Keyframe {
@@ -169,7 +171,7 @@ impl Session {
     fn motions(&self) -> BTreeMap<Position, Motion> {
         let (timeline, phases) = (&self.timeline, &self.timeline.phases);
         let sweeps = phases.iter().filter(|phase| phase.kind == PhaseKind::Sweep);
-        let mut all = BTreeMap::from_iter(sweeps.map(|phase| (phase.position, Motion::Sweep)));
+        let mut all = sweeps.map(|phase| (phase.position, Motion::Sweep)).into_map();
         for (system, run) in self.runs().iter().enumerate() {
             let states = run.placement().states.iter();
             for state in states.filter(|state| state.moves > 0) {

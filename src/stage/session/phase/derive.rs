@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use orrery_measure::ownership::TimerWait;
+use orrery_model::base::sort::Sort;
 use orrery_model::protocol::Timer;
 use orrery_model::protocol::api::ApiKey;
 use orrery_model::protocol::api::consumer_group::MemberState;
@@ -50,7 +51,7 @@ impl Window<'_> {
             None => causes.into_iter().chain(self.recovery().into_iter().flatten()).collect(),
         };
         // The sort is stable, so the phases of one event stay in their order.
-        links.sort_by_key(|(index, _)| *index);
+        links.order_by_key(|(index, _)| *index);
         links.dedup();
         Chain { links, group, is_about_members }
     }

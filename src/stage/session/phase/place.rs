@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 
 use orrery_model::base::cast::{u32_of, usize_of};
+use orrery_model::base::sort::Sort;
 use orrery_model::protocol::event::{Event, EventKind};
 use orrery_model::protocol::rules::Sweep;
 use orrery_scenario::Playback;
@@ -77,7 +78,7 @@ fn of_action(
     for (chain, placer) in chains {
         phases.extend(placer.phases(chain, &first));
     }
-    phases.sort_by_key(|phase| phase.position);
+    phases.order_by_key(|phase| phase.position);
     for same in phases.chunk_by_mut(|one, next| one.position == next.position) {
         for (remaining, phase) in (0..=u8::MAX).zip(same.iter_mut().rev()) {
             phase.position.remaining = Reverse(remaining);

@@ -1,7 +1,6 @@
 //! What has decided where a kaas group is: a pin, the hash or the fallback.
 
-use std::collections::BTreeSet;
-
+use orrery_model::base::collect::Collect;
 use orrery_model::kaas::ownership::View;
 use orrery_model::protocol::event::{Cause, Event, EventKind};
 use orrery_scenario::AssignmentChange;
@@ -57,7 +56,7 @@ impl Scene {
         }
         let mut loaded = Vec::from_iter(changes.iter().map(|change| change.in_force.as_deref()));
         loaded.dedup_by_key(|view| view.map(std::ptr::from_ref));
-        let repicks = BTreeSet::from_iter(events.iter().filter_map(repick));
+        let repicks = events.iter().filter_map(repick).into_set();
         for group in self.groups.iter_mut().filter(|group| group.moved) {
             let (id, here) = (&*group.id, group.coordinator.as_deref());
             let was_elsewhere =

@@ -4,6 +4,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use orrery_model::base::sort::Sort;
 use orrery_model::base::time::Millis;
 
 use super::Placement;
@@ -103,7 +104,7 @@ impl Placement {
                 .interruptions
                 .retain(|time| time.end.is_none_or(|end| end > time.start.max(since)));
             history.interruptions.extend(self.longest_pauses(lanes.group, since));
-            history.interruptions.sort();
+            history.interruptions.order();
             history.can_lose_offsets =
                 self.groups.get(lanes.group).is_some_and(|id| exposed.contains(id));
             history.is_simulated = self.simulated_since.contains_key(&lanes.group);
@@ -122,7 +123,7 @@ impl Placement {
             end: time.end.filter(|end| *end <= self.end),
             kind: time.kind,
         }));
-        pauses.sort_by_key(|time| Reverse(time.length()));
+        pauses.order_by_key(|time| Reverse(time.length()));
         let mut longest = Vec::<InterruptedTime>::new();
         for pause in pauses {
             if longest.iter().all(|longer| longer.precedes(pause) || pause.precedes(*longer)) {

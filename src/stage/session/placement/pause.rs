@@ -5,6 +5,7 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use orrery_measure::ownership::{Ownership, Row};
+use orrery_model::base::collect::Collect;
 use orrery_model::base::time::Millis;
 
 use super::{InterruptedTime, Interruption, Placement};
@@ -99,5 +100,5 @@ fn partition_pauses(history: &Ownership) -> BTreeSet<InterruptedTime> {
             end: (time.end < Millis::MAX).then_some(time.end),
             kind: if is_stalled { Interruption::NotPolled } else { Interruption::NoConsumer },
         })
-        .collect()
+        .into_set()
 }

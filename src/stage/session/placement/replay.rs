@@ -4,6 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use orrery_model::base::cast::usize_of;
+use orrery_model::base::collect::Collect;
+use orrery_model::base::sort::Sort;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::ownership::View;
 use orrery_model::protocol::event::{Event, EventKind};
@@ -121,7 +123,7 @@ impl<'r> Replay<'r> {
         };
         Self {
             playback,
-            lanes: brokers.iter().cloned().zip(0..).collect(),
+            lanes: brokers.iter().cloned().zip(0..).into_map(),
             routing,
             processes: processes.into_iter().map(health).collect(),
             exists: groups.iter().map(|id| initial.contains(id)).collect(),
@@ -298,7 +300,7 @@ fn names(
     start: &Simulation,
     mut groups: BTreeSet<Arc<str>>,
 ) -> (Vec<Arc<str>>, Vec<Arc<str>>) {
-    let mut brokers = BTreeSet::from_iter(start.cluster().all_brokers());
+    let mut brokers = start.cluster().all_brokers().into_set();
     for event in playback.events() {
         brokers.extend(process_after(event).and_then(|_| event.broker.clone()));
         if let Some(id) = created(event).filter(|id| !groups.contains(*id)) {
@@ -319,7 +321,7 @@ fn names(
         groups.extend(pins.map(|entry| entry.group_id.clone()));
     }
     let mut brokers = Vec::from_iter(brokers);
-    brokers.sort_by_cached_key(broker_order);
+    brokers.order_by_cached_key(broker_order);
     (brokers, Vec::from_iter(groups))
 }
 

@@ -1,7 +1,6 @@
 //! The later part of a placement, as if the run had begun there.
 
-use std::collections::BTreeMap;
-
+use orrery_model::base::collect::Collect;
 use orrery_model::base::time::Millis;
 
 use super::{LaneChange, Pause, Placement, PlacementState};
@@ -12,7 +11,7 @@ impl Placement {
     pub fn since(&self, first: usize, start: Millis) -> Self {
         let (earlier, later) = self.states.split_at(first.max(1).min(self.states.len()));
         let changes = earlier.iter().flat_map(|state| &state.changes);
-        let lanes = BTreeMap::from_iter(changes.map(|change| (change.group, change.to)));
+        let lanes = changes.map(|change| (change.group, change.to)).into_map();
         let initial = PlacementState {
             at: 0,
             moves: 0,
@@ -41,7 +40,7 @@ impl Placement {
                 .simulated_since
                 .iter()
                 .map(|(group, at)| (*group, shifted(*at)))
-                .collect(),
+                .into_map(),
             pauses_since: self.pauses_since.and_then(|at| at.checked_sub(start)),
             ..Self::default()
         }

@@ -13,9 +13,8 @@ mod tables;
 mod trends;
 mod volumes;
 
-use std::collections::BTreeSet;
-
 use orrery_measure::answer::{Answer, Target};
+use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Message;
 
 use self::conditions::TrendConditions;
@@ -129,8 +128,7 @@ impl Compared {
             Self::Tables(own) => (&own.judgement, &own.unjudged),
         };
         let all = judgement.iter().flat_map(|own| &own.worse).chain(unjudged);
-        let lasting =
-            BTreeSet::from_iter(all.flat_map(|own| &own.problems).flat_map(Problem::subjects));
+        let lasting = all.flat_map(|own| &own.problems).flat_map(Problem::subjects).into_set();
         self.retain(|one| {
             !one.can_end() || one.subjects().iter().any(|subject| lasting.contains(subject))
         });

@@ -8,6 +8,7 @@ use std::sync::Arc;
 use orrery_input::tables::{Group, Tables, UNNAMED_GROUP};
 use orrery_input::volume::{RunningVersion, Volume};
 use orrery_measure::answer::{SECRET_LINES, Shell, Target, Variable, exec_function, word};
+use orrery_model::base::collect::Collect;
 use orrery_model::base::hash::fnv1a_32;
 use orrery_model::base::messages::Locale;
 use serde::Serialize;
@@ -108,7 +109,7 @@ impl Restore {
             .uncleared()
             .map(|(id, _)| &**id)
             .filter(|id| !ignore.covers(&Subject::at_risk(id)));
-        let uncleared = Self::of_kaas_groups(inputs, history, uncleared.collect(), ignore);
+        let uncleared = Self::of_kaas_groups(inputs, history, uncleared.into_set(), ignore);
         Self {
             uncleared: (!uncleared.groups.is_empty()).then(|| uncleared.into()),
             ..Self::of_kaas_groups(inputs, history, offsets.harmed(), ignore)
@@ -129,9 +130,8 @@ impl Restore {
             ..Self::default()
         };
         let assignment = after.accepted().filter(|_| !harmed.is_empty());
-        let topics = assignment.map(|assignment| {
-            BTreeSet::from_iter(assignment.partitions.iter().map(|row| &*row.topic))
-        });
+        let topics = assignment
+            .map(|assignment| assignment.partitions.iter().map(|row| &*row.topic).into_set());
         let both = before.accepted().zip(assignment);
         let deleted = both.map_or_else(BTreeSet::new, |(old, new)| deleted_in_kaas([old, new]));
         let obstacle = |topic: &str, _| {
@@ -181,7 +181,7 @@ impl Restore {
         }
         // Without ids, signs in several partitions may be all that shows that a topic was created again.
         let may_be_new = |topic: &str| {
-            let mut signs = BTreeSet::from_iter(counters.shortened_in(topic).map(i64::from));
+            let mut signs = counters.shortened_in(topic).map(i64::from).into_set();
             let is_shorter = !signs.is_empty();
             signs.extend(harmed.get(topic).into_iter().flatten().take(2));
             is_shorter && signs.len() > 1
@@ -202,7 +202,7 @@ impl Restore {
                 == Some(Obstacle::LogTruncated)
         };
         let others = changes().filter(|change| !is_truncated(change));
-        let with_other_harm = BTreeSet::from_iter(others.map(|change| &*change.group_id));
+        let with_other_harm = others.map(|change| &*change.group_id).into_set();
         for id in offsets.harmed() {
             let mut rows = with_restore_offsets(in_tables(inputs.pair, id), history, id);
             // A consumer that has only followed a truncation has skipped nothing in its other partitions.

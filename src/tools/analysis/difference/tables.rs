@@ -4,6 +4,7 @@ use orrery_input::copy::Extras;
 use orrery_input::tables::Tables;
 use orrery_measure::answer::Answer;
 use orrery_model::base::messages::Message;
+use orrery_model::base::sort::Sort;
 
 use super::advice::harms::Incident;
 use super::checks::Checked;
@@ -94,7 +95,7 @@ impl ComparedTables {
                 Consumption::of(pair, earlier.map(|(tables, _)| tables), request.asks_for_times),
             )
         });
-        groups.sort_by_key(|(group, _)| group.rank());
+        groups.order_by_key(|(group, _)| group.rank());
         let (groups, consumption): (Vec<_>, Vec<_>) = groups.into_iter().unzip();
 
         let is_guarded = history.is_some();

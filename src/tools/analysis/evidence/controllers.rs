@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_input::copy::Extras;
 use orrery_input::tables::{QuorumFailure, Voter};
+use orrery_model::base::collect::Collect;
 
 /// A voter fetches twice a second, and Kafka's own limit is `controller.quorum.fetch.timeout.ms`, 2 s.
 /// The rest allows for a pause of its JVM.
@@ -42,11 +43,11 @@ impl Controllers {
         let directories =
             quorum.voters.iter().filter_map(|(id, voter)| Some((*id, voter.directory.clone()?)));
         Some(Self {
-            directories: directories.collect(),
-            replaced: behind.clone().filter(has_new_disk).map(|(id, _)| *id).collect(),
+            directories: directories.into_map(),
+            replaced: behind.clone().filter(has_new_disk).map(|(id, _)| *id).into_set(),
             leader: *id,
-            voters: quorum.voters.keys().copied().collect(),
-            behind: behind.map(|(id, _)| *id).collect(),
+            voters: quorum.voters.keys().copied().into_set(),
+            behind: behind.map(|(id, _)| *id).into_set(),
         })
     }
 

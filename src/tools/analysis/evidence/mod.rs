@@ -20,6 +20,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use orrery_input::copy::Extras;
 use orrery_input::tables::Tables;
 use orrery_input::volume::Volume;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::WallTime;
 use orrery_model::kaas::ownership::View;
@@ -138,15 +139,18 @@ impl<'a> Snapshot<'a> {
             return false;
         };
         let topics = |volume: &'a Volume| {
-            BTreeSet::from_iter(
-                volume.accepted().iter().flat_map(|one| &one.partitions).map(|row| &*row.topic),
-            )
+            volume
+                .accepted()
+                .iter()
+                .flat_map(|one| &one.partitions)
+                .map(|row| &*row.topic)
+                .into_set()
         };
         let are_apart = |[own, other]: [BTreeSet<&str>; 2]| {
             !own.is_empty() && !other.is_empty() && own.is_disjoint(&other)
         };
         are_apart(volumes.map(topics))
-            && are_apart(volumes.map(|volume| BTreeSet::from_iter(group_ids(volume))))
+            && are_apart(volumes.map(|volume| group_ids(volume).into_set()))
     }
 
     /// Whether it describes the topics, the controllers or the groups of Kafka, and the other does not.

@@ -3,12 +3,13 @@
 //! Since Kafka 3.7, brokers cap `min.insync.replicas` at the number of replicas (`Partition.effectiveMinIsr`).
 //! An `Elr` value other than `N/A` shows that the cap applies.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use orrery_input::copy::Extras;
 use orrery_input::tables::{Offset, OffsetsPartition, OffsetsTopic, ReplicaRoles, Tables};
 use orrery_model::base::cast::u32_of;
+use orrery_model::base::collect::Collect;
 use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
 
 use crate::remedy::Throttle;
@@ -87,7 +88,7 @@ impl Replicas {
         };
         // The list of under-replicated partitions is taken after the description, but has no settings.
         let listed = extras.under_replicated.iter().flatten();
-        let mut listed = BTreeMap::from_iter(listed.map(|(name, row)| ((name, row.index), row)));
+        let mut listed = listed.map(|(name, row)| ((name, row.index), row)).into_map();
         let (mut partitions, mut throttles) = (Vec::new(), Vec::new());
         for (name, topic) in
             offsets.map(|topic| (&offsets_name, topic)).into_iter().chain(&extras.topics)
@@ -127,7 +128,7 @@ impl Replicas {
         }
         let voters = extras.quorum.iter().flat_map(|quorum| quorum.voters.keys());
         Self {
-            dedicated_controllers: voters.filter(|id| !brokers.contains(id)).copied().collect(),
+            dedicated_controllers: voters.filter(|id| !brokers.contains(id)).copied().into_set(),
             partitions,
             brokers,
             running,
@@ -164,7 +165,7 @@ impl Partition {
         let Some(roles) = &self.roles else {
             return [self.row.replicas.len(); 2];
         };
-        let all = BTreeSet::from_iter(self.row.replicas.iter().chain(roles.optional()));
+        let all = self.row.replicas.iter().chain(roles.optional()).into_set();
         [&roles.adding, &roles.removing]
             .map(|others| all.iter().filter(|id| !others.contains(id)).count())
     }

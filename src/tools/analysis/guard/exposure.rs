@@ -7,6 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Message;
 
 use super::copy::ClusterCopy;
@@ -26,7 +27,7 @@ pub(super) struct Exposure {
 impl Exposure {
     pub fn of(before: &ClusterCopy) -> Self {
         Self {
-            partitions: partitions_of(before).collect(),
+            partitions: partitions_of(before).into_map(),
             controllers: Controllers::of(&before.extras),
         }
     }
@@ -93,7 +94,7 @@ impl Exposure {
     }
 
     fn needed_brokers(&self) -> BTreeSet<&u32> {
-        self.exposed_partitions().flat_map(|one| &one.row.isr).collect()
+        self.exposed_partitions().flat_map(|one| &one.row.isr).into_set()
     }
 
     fn needed_controllers(&self) -> impl Iterator<Item = &u32> {

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use orrery_model::base::collect::Collect;
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
 
@@ -64,7 +65,7 @@ impl MoveWatch {
                     || volume.file_of(id).is_some_and(|file| file.is_ambiguous)
             })
             .filter(|id| !ignore.exempt(&Subject::at_risk(id)));
-        let groups = BTreeSet::from_iter(groups);
+        let groups = groups.into_set();
         let mut problem =
             Problem::of(registry::OFFSETS_AT_RISK, Standing::Risked, keys::GUARD_STILL_RUNNING)
                 .with("items", listed_groups(&groups)?)
@@ -76,7 +77,7 @@ impl MoveWatch {
 
     /// Names all groups to stop, unless the user has been told of each.
     pub fn take_notice(&mut self, problem: &Problem) -> Option<Message> {
-        let groups = &BTreeSet::from_iter(problem.groups.iter().cloned());
+        let groups = &problem.groups.iter().cloned().into_set();
         if groups.is_subset(&self.named) {
             return None;
         }
@@ -109,7 +110,7 @@ impl MoveWatch {
     fn moving_groups(&self, copy: &ClusterCopy) -> Option<BTreeSet<String>> {
         let changes = self.step.changes(copy)?;
         let start = PlanStart::without_problems(copy.snapshot())?;
-        Some(exposed_by(&start, &changes).ok()?.into_iter().collect())
+        Some(exposed_by(&start, &changes).ok()?.into_iter().into_set())
     }
 }
 

@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use orrery_input::copy::{Extras, Tool};
 use orrery_measure::answer::{Stage, System, Urgency, then};
+use orrery_model::base::collect::Collect;
 use orrery_model::base::duration;
 use orrery_model::base::messages::Message;
 
@@ -192,7 +193,7 @@ impl Record {
                 (Detail::KafkaBroker { is_unsynced }, id) => Some((id.to_string(), *is_unsynced)),
                 _ => None,
             });
-        let down = BTreeSet::from_iter(absent.filter_map(|(id, is_down)| is_down.then_some(id)));
+        let down = absent.filter_map(|(id, is_down)| is_down.then_some(id)).into_set();
         if copy.tables().is_some() {
             interruptions.add_unsynced(down.clone(), copy.is_whole());
         }
@@ -250,7 +251,7 @@ impl Record {
     }
 
     pub fn harmed_groups(&self) -> BTreeSet<&str> {
-        self.losses.iter().filter_map(|subject| subject.get(Field::Group)).collect()
+        self.losses.iter().filter_map(|subject| subject.get(Field::Group)).into_set()
     }
 
     pub fn system(&self) -> System {

@@ -7,6 +7,7 @@ use std::num::NonZeroU32;
 use orrery_measure::answer::Source;
 use orrery_measure::plan::{BrokerSelection, Change, ShutdownMode};
 use orrery_model::base::names::split_number;
+use orrery_model::base::sort::Sort;
 
 use super::copy::ClusterCopy;
 
@@ -88,7 +89,7 @@ impl Step {
         for (name, value) in options.extract_if(.., |(name, _)| OF_CHART.contains(name)) {
             chart.push(format!("{name}={}", value?));
         }
-        options.sort_unstable();
+        options.order();
         let [("--reuse-values", None), ("--set", Some(value))] = *options else {
             return None;
         };

@@ -1,11 +1,11 @@
 //! Applies the entries that exempt a whole group, or a topic in some or all groups.
 
 use std::borrow::Cow;
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use orrery_input::tables::{Offset, Tables};
 use orrery_input::volume::Volume;
+use orrery_model::base::collect::Collect;
 
 use super::{Field, Ignore, Subject};
 use crate::registry;
@@ -32,11 +32,11 @@ impl Ignore {
         if self.is_empty() {
             return copies;
         }
-        for id in BTreeSet::from_iter(tables.iter().flat_map(|copy| copy.groups.keys())) {
+        for id in tables.iter().flat_map(|copy| copy.groups.keys()).into_set() {
             let groups = tables.iter().filter_map(|copy| copy.groups.get(id));
             let rows = groups.flat_map(|group| &group.offsets);
             let is_whole = self.exempt_group(id);
-            let mut topics = BTreeSet::from_iter(rows.clone().filter_map(topic));
+            let mut topics = rows.clone().filter_map(topic).into_set();
             topics.retain(|topic| !is_whole && self.exempt_topic(id, topic));
             if !is_whole && topics.is_empty() {
                 continue;
@@ -82,13 +82,13 @@ impl Ignore {
         let pinned =
             volume.accepted().into_iter().flat_map(|assignment| &assignment.consumer_groups);
         let with_file = volume.groups.iter().map(|file| file.group_id.as_str());
-        for id in BTreeSet::from_iter(with_file.chain(pinned.map(|entry| &*entry.group_id))) {
+        for id in with_file.chain(pinned.map(|entry| &*entry.group_id)).into_set() {
             if self.exempt_group(id) {
                 continue;
             }
             let file = volume.file_of(id).and_then(|file| file.content.loaded());
             let offsets = file.iter().flat_map(|file| &file.offsets);
-            for topic in BTreeSet::from_iter(offsets.filter_map(|offset| Some(offset.place()?.0))) {
+            for topic in offsets.filter_map(|offset| Some(offset.place()?.0)).into_set() {
                 self.exempt_topic(id, topic);
             }
         }

@@ -11,7 +11,7 @@ mod subject;
 use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_measure::answer::{Answer, System, shell_word};
-use orrery_model::base::collect::grouped;
+use orrery_model::base::collect::{Collect, grouped};
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::{first_few, shown};
@@ -153,7 +153,7 @@ impl Ignore {
     pub(crate) fn confine_to(&mut self, failing: &[Subject]) {
         for entry in self.entries.iter_mut().filter(|entry| entry.stands_for_state()) {
             let own = failing.iter().filter(|subject| entry.matches(subject));
-            entry.confined = own.cloned().collect();
+            entry.confined = own.cloned().into_set();
         }
     }
 
@@ -243,7 +243,7 @@ impl Ignore {
     #[must_use]
     pub fn noted(&self, mut answer: Answer) -> Answer {
         let ignored = self.ignored();
-        let matches = BTreeSet::from_iter(ignored.iter().flat_map(|ignored| &ignored.matches));
+        let matches = ignored.iter().flat_map(|ignored| &ignored.matches).into_set();
         // A group's topic is not listed beside its exempt problem.
         let is_start = |entry: &str| {
             let start = format!("{entry},");
@@ -332,7 +332,7 @@ pub(crate) const NAMES_SHOWN: usize = 3;
 /// Each code with the first few names of its subjects.
 pub(crate) fn by_code<'s>(subjects: impl Iterator<Item = (&'s str, &'s [Subject])>) -> Vec<String> {
     let described = grouped(subjects).into_iter().map(|(code, subjects)| {
-        let names = BTreeSet::from_iter(subjects.into_iter().flatten().filter_map(Subject::name));
+        let names = subjects.into_iter().flatten().filter_map(Subject::name).into_set();
         match first_few(names.into_iter().map(shown), NAMES_SHOWN) {
             names if names.is_empty() => code.to_owned(),
             names => format!("{code} ({names})"),

@@ -1,7 +1,9 @@
 //! What keeps records from their consumers, where that is not the coordinator of a group.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::sync::Arc;
+
+use orrery_model::base::collect::Collect;
 
 use crate::evidence::replicas::{Partition, Replicas};
 use crate::problem::facts::MarkerType;
@@ -34,9 +36,8 @@ impl Blockage {
     /// The queued markers among some findings. The findings about their transactions have the groups.
     pub(super) fn markers<'f>(findings: impl Iterator<Item = &'f Problem> + Clone) -> Vec<Self> {
         let with_groups = findings.clone().filter(|one| !one.groups.is_empty());
-        let groups = BTreeMap::from_iter(
-            with_groups.filter_map(|one| Some((one.facts().transaction?, &one.groups))),
-        );
+        let groups =
+            with_groups.filter_map(|one| Some((one.facts().transaction?, &one.groups))).into_map();
         findings
             .filter_map(|finding| {
                 let facts = finding.facts();

@@ -6,8 +6,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_input::volume::Volume;
 use orrery_measure::answer::{Diagnosed, Tone, Urgency, counted};
+use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::{first_few, natural_key, shown};
+use orrery_model::base::sort::Sort;
 use orrery_model::kaas::assignment::Health;
 
 use crate::evidence::LAG_MIN;
@@ -139,7 +141,7 @@ impl Overview {
         let named = analysis.assessment.headline.group();
         all.named = find_group(&groups, named).or(all.named);
         let reported = report.findings.iter().flat_map(|finding| &finding.parts);
-        let reported = BTreeSet::from_iter(reported.filter_map(Subject::place));
+        let reported = reported.filter_map(Subject::place).into_set();
         all.blockages = Blockage::leaderless(&analysis.replicas, |one| {
             one.holds_offsets() || reported.contains(&one.place())
         });
@@ -166,8 +168,8 @@ impl Overview {
         Diagnosed {
             named: self.named.as_ref().map(|(_, id)| id.clone()),
             groups: (affected.filter_map(|(line, _, id)| Some((id.clone(), harm(*line)?))))
-                .collect(),
-            brokers: (blamed.filter_map(|card| card.broker.clone().zip(blame.clone()))).collect(),
+                .into_map(),
+            brokers: (blamed.filter_map(|card| card.broker.clone().zip(blame.clone()))).into_map(),
         }
     }
 
@@ -179,7 +181,7 @@ impl Overview {
     ) -> Self {
         let mut findings = Vec::from_iter(findings);
         // The figure is about the harm that the answer begins with.
-        findings.sort_by_key(|(_, one)| one.harm().urgency);
+        findings.order_by_key(|(_, one)| one.harm().urgency);
         let ranked = || findings.iter().map(|(_, finding)| *finding);
         let first = ranked().next();
         let alike = ranked().filter(|one| {
@@ -188,8 +190,7 @@ impl Overview {
         let blockages = Blockage::markers(alike);
         let blamed = first.filter(|first| first.kind.matters()).and_then(Problem::broker);
         let (lines, worst) = lines(groups, findings.iter().copied(), lagging);
-        let mut listed =
-            BTreeMap::from_iter(cards.filter_map(|card| Some((card.broker.clone()?, card))));
+        let mut listed = cards.filter_map(|card| Some((card.broker.clone()?, card))).into_map();
         if let Some(card) = blamed.and_then(|id| listed.get_mut(id)) {
             card.is_blamed = true;
         }
@@ -209,11 +210,11 @@ impl Overview {
             }
         }
         let mut cards = Vec::from_iter(listed.into_values());
-        cards.sort_by(|a, b| {
+        cards.order_by(|a, b| {
             (a.broker.as_deref().map(natural_key)).cmp(&b.broker.as_deref().map(natural_key))
         });
         cards.extend(unlisted.into_values());
-        cards.iter_mut().for_each(|card| card.affected.sort());
+        cards.iter_mut().for_each(|card| card.affected.order());
         Self {
             cards,
             lines,
@@ -268,13 +269,13 @@ fn lines<'a>(
         ids.insert(id);
     }
     let mut headings = Vec::from_iter(headings.into_values());
-    headings.sort_by_key(|(rank, kind, ..)| (!kind.matters(), *rank));
+    headings.order_by_key(|(rank, kind, ..)| (!kind.matters(), *rank));
     let (mut lines, mut worst) = (Vec::new(), BTreeMap::new());
     for (_, kind, findings, ids, brokers) in headings {
         let is_harmless = kind.urgency == Urgency::Review || !kind.matters();
         // Harmless findings mark their groups only if the answer is about them.
         if !is_harmless || lines.is_empty() {
-            let mut marked = BTreeMap::from_iter(ids.iter().map(|id| (*id, lines.len())));
+            let mut marked = ids.iter().map(|id| (*id, lines.len())).into_map();
             marked.append(&mut worst);
             worst = marked;
         }

@@ -7,6 +7,7 @@ use orrery_input::brokers::{new_broker, resolve_broker};
 use orrery_measure::arguments::{ArgumentError, BrokerList, Count, Selection, read};
 use orrery_measure::plan::play::DryRun;
 use orrery_measure::plan::{AllKeyword, BrokerSelection, Change, ShutdownMode};
+use orrery_model::base::collect::Collect;
 use orrery_model::base::json::de::{Envelope, Mismatch, Node};
 use orrery_model::base::json::{self, Json, Kind};
 use orrery_model::base::limits::{BROKERS_MAX, within};
@@ -59,7 +60,7 @@ pub fn check_steps(steps: &[Json], assignment: &Assignment) -> Result<Vec<Change
 
 fn broker_ids(assignment: &Assignment) -> BTreeSet<String> {
     let rows = assignment.brokers.iter();
-    rows.map(|row| row.id.clone()).collect()
+    rows.map(|row| row.id.clone()).into_set()
 }
 
 /// Parses changes and updates `brokers`, on which a later `scale` depends.

@@ -1,10 +1,9 @@
 //! Whether to go ahead with a restart, and why.
 
-use std::collections::BTreeSet;
-
 use orrery_measure::answer::then;
 use orrery_measure::plan::{Change, Plan};
 use orrery_model::base::cast::u32_of;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::localize_fields;
 use serde::Serialize;
@@ -83,5 +82,5 @@ impl Outage {
 pub fn brokers_out_of_service(plan: &Plan) -> u32 {
     let loads = plan.load.iter().chain(plan.steps.last().into_iter().flat_map(|last| &last.load));
     let down = loads.filter(|load| load.is_listed && !load.is_alive);
-    u32_of(BTreeSet::from_iter(down.map(|load| &load.broker)).len())
+    u32_of(down.map(|load| &load.broker).into_set().len())
 }

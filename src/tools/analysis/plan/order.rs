@@ -6,7 +6,9 @@ use orrery_measure::plan::classes::{GroupClasses, Groups};
 use orrery_measure::plan::play::{rollout_order, simulate};
 use orrery_measure::plan::{BrokerSelection, Change, Load};
 use orrery_model::base::cast::{u32_of, usize_of};
+use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Message;
+use orrery_model::base::sort::Sort;
 use orrery_model::kaas::assignment::{Assignment, Health};
 use orrery_model::localize_fields;
 use orrery_model::protocol::rules::Rules;
@@ -113,10 +115,10 @@ fn permutations(ids: &[String]) -> Vec<Vec<String>> {
 /// The orders by slot and by load, descending and ascending.
 fn heuristic_orders(ids: &[String], load: &[Load]) -> Vec<Vec<String>> {
     let groups: BTreeMap<&str, u32> =
-        load.iter().map(|load| (&*load.broker, load.groups())).collect();
+        load.iter().map(|load| (&*load.broker, load.groups())).into_map();
     let (mut by_slot, mut by_load) = (ids.to_vec(), ids.to_vec());
-    by_slot.sort();
-    by_load.sort_by(|left, right| groups.get(left.as_str()).cmp(&groups.get(right.as_str())));
+    by_slot.order();
+    by_load.order_by(|left, right| groups.get(left.as_str()).cmp(&groups.get(right.as_str())));
     let reversed = |ids: &Vec<String>| ids.iter().rev().cloned().collect();
     vec![reversed(&by_slot), reversed(&by_load), by_slot, by_load]
 }

@@ -11,6 +11,7 @@ use orrery_model::base::cast::u64_of;
 use orrery_model::base::collect::grouped;
 use orrery_model::base::error::ModelError;
 use orrery_model::base::messages::Message;
+use orrery_model::base::sort::Sort;
 use orrery_model::localize_fields;
 use orrery_model::protocol::rules::{Rules, faulty_variants};
 use orrery_model::sim::{Progress, Reporting, Uninterrupted, complete};
@@ -263,7 +264,7 @@ async fn compare_variants<P: Progress>(
             all.push((index, wrong));
         }
     }
-    all.sort_by_key(|(index, _)| *index);
+    all.order_by_key(|(index, _)| *index);
     Ok(all.into_iter().map(|(_, wrong)| wrong).collect())
 }
 

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use orrery_measure::arguments::{ArgumentError, GroupSelection, Selection, read};
 use orrery_measure::plan::{Active, Consumers};
+use orrery_model::base::collect::Collect;
 use orrery_model::base::json::{self, Json};
 use orrery_model::base::messages::Message;
 
@@ -21,7 +22,7 @@ pub fn parse_active_groups(text: Option<&str>) -> Result<Active, ArgumentError> 
     Ok(match groups {
         Selection::Keyword(keyword) if keyword == "all" => Active::All,
         Selection::Keyword(_) => Active::Entries,
-        Selection::Ids(ids) => Active::These(ids.into_iter().map(Arc::from).collect()),
+        Selection::Ids(ids) => Active::These(ids.into_iter().map(Arc::from).into_set()),
     })
 }
 

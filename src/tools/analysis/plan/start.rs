@@ -7,6 +7,7 @@ use orrery_input::copy::Extras;
 use orrery_input::volume::{Gap, RunningVersion, Volume};
 use orrery_measure::plan::classes::Groups;
 use orrery_measure::plan::{GroupFacts, LastUse, Start};
+use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Message;
 use orrery_model::sim::Simulation;
 
@@ -121,10 +122,10 @@ impl PlanStart {
             has_file_times: clock.has_file_times(),
             unheard: Unchecked::healthz(snapshot.extras).map(|check| check.message()),
             has_stateful_set: snapshot.extras.rollout.is_some(),
-            committing: clock.has_file_times().then(|| committing.collect()),
+            committing: clock.has_file_times().then(|| committing.into_set()),
             cluster: Start {
                 assignment: assignment.clone(),
-                groups: groups.collect(),
+                groups: groups.into_map(),
                 staged_offsets,
             },
             accepted: BTreeSet::new(),
@@ -148,7 +149,7 @@ impl PlanStart {
             let ids =
                 (self.cluster.groups.keys()).chain(entries.iter().map(|entry| &entry.group_id));
             self.accepted =
-                ids.filter(|id| ignore.exempt(&Subject::at_risk(id))).cloned().collect();
+                ids.filter(|id| ignore.exempt(&Subject::at_risk(id))).cloned().into_set();
         }
     }
 }

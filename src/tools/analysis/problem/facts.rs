@@ -13,6 +13,7 @@ use std::sync::Arc;
 use orrery_input::volume::RunningVersion;
 use orrery_measure::answer::{Fix, Stage, then};
 use orrery_model::base::cast::u32_of;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Message;
 
 use super::{NO_BROKER, Problem};
@@ -225,7 +226,7 @@ impl Problem {
         running: &BTreeSet<u32>,
     ) -> Self {
         if let Some(lists) = by_partition.collect::<Option<Vec<_>>>() {
-            let brokers = BTreeSet::from_iter(lists.into_iter().flatten().copied());
+            let brokers = lists.into_iter().flatten().copied().into_set();
             self.facts_mut().is_last_running = brokers.is_subset(running);
             self.facts_mut().last_in_sync = Some(brokers);
         }

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use orrery_input::tables::UNNAMED_GROUP;
 use orrery_measure::answer::Urgency;
 use orrery_model::base::cast::u32_of;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Message;
 
 use super::Problem;
@@ -96,7 +97,7 @@ pub(crate) fn worst_problem(
         .iter()
         .filter(|finding| finding.harm().is_like(harm))
         .flat_map(|finding| finding.groups.iter().map(String::as_str))
-        .collect();
+        .into_set();
     let groups = unbuilt
         .iter()
         .filter(|(kind, _)| kind.is_like(harm))

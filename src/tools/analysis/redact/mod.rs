@@ -7,10 +7,11 @@ mod explained;
 mod names;
 mod text;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use orrery_measure::arguments::ArgumentError;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Message;
 use orrery_model::base::pseudonyms::Pseudonyms;
 use orrery_model::kaas::movement::{Handover, Move};
@@ -149,7 +150,7 @@ impl Redaction {
 
     /// A name keeps its first kind, because messages do not say of which kind their arguments are.
     pub(crate) fn add(&mut self, kind: &'static str, names: impl IntoIterator<Item = String>) {
-        for name in BTreeSet::from_iter(names) {
+        for name in names.into_set() {
             if !name.is_empty() && self.pseudonyms.get(&name).is_none() {
                 self.pseudonyms.of(kind, name);
             }

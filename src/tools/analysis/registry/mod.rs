@@ -5,6 +5,7 @@ mod kinds;
 use orrery_input::volume::RunningVersion;
 use orrery_measure::answer::{Command, Harm, Stage, Step, System, Tone, Urgency};
 use orrery_model::base::messages::{Catalogue, Key, Message};
+use orrery_model::base::sort::Sort;
 use orrery_model::protocol::version::Version;
 use serde::Serialize;
 
@@ -304,7 +305,7 @@ pub fn harms() -> impl Iterator<Item = &'static Kind> {
 pub fn findings_in(system: System) -> Vec<&'static Kind> {
     let mut all = ALL.to_vec();
     all.retain(|kind| kind.seen_in == RequiredInput::OneSnapshot && kind.system == Some(system));
-    all.sort_by_key(|kind| kind.name);
+    all.order_by_key(|kind| kind.name);
     all
 }
 

@@ -1,11 +1,11 @@
 //! Explains which Kafka broker coordinates a group.
 
-use std::collections::BTreeSet;
 use std::num::NonZeroU32;
 
 use orrery_input::copy::Extras;
 use orrery_input::tables::{OffsetsPartition, Tables, UNNAMED_GROUP};
 use orrery_model::base::cast::u32_of;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::hash::java_hash_code;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::hint;
@@ -255,7 +255,7 @@ fn findings(
     row: Option<&OffsetsPartition>,
 ) -> Vec<Problem> {
     let rows = tables.groups.get(group).into_iter().flat_map(|group| &group.offsets);
-    let read = BTreeSet::from_iter(rows.filter_map(|row| Some(&*row.partition.as_ref()?.0)));
+    let read = rows.filter_map(|row| Some(&*row.partition.as_ref()?.0)).into_set();
     let of_group =
         |finding: &Problem| match row.filter(|row| finding.partitions().contains(&row.index)) {
             Some(row) => {

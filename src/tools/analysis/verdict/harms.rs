@@ -4,10 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_measure::answer::{Harm, Tone, then};
 use orrery_model::base::cast::u32_of;
-use orrery_model::base::collect::grouped;
+use orrery_model::base::collect::{Collect, grouped};
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::{first_few, shown};
+use orrery_model::base::sort::Sort;
 use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
 
 use super::{Assessment, Headline, Line, NAMES_MAX, Outage, Redact, SAMPLE_MAX, problem};
@@ -79,7 +80,7 @@ pub(crate) fn found(samples: &[Sample]) -> Vec<Found<'_>> {
         }
     }
     let mut all = Vec::from_iter(all.into_values());
-    all.sort_by_key(|found| found.kind.id);
+    all.order_by_key(|found| found.kind.id);
     all
 }
 
@@ -207,7 +208,7 @@ fn down(
         .filter(|own| own.kind == registry::BROKER_LISTED_DEAD)
         .flat_map(|own| &own.findings);
     ids.retain(|id| !running.clone().any(|own| own.broker() == Some(id)));
-    let names = BTreeSet::from_iter(ids.iter().map(|id| shown(id)));
+    let names = ids.iter().map(|id| shown(id)).into_set();
     let fact = phrase(Noun::Broker, &names, true);
     let harm = registry::BROKER_NOT_BACK.harm(Tone::Warning, [fact]);
     let mut harm = harm.repaired_by(match &assessment.upgrade {

@@ -1,9 +1,8 @@
 //! One reason and one remedy for all findings that a headline counts.
 
-use std::collections::BTreeSet;
-
 use orrery_measure::answer::{Step, then};
 use orrery_model::base::cast::u32_of;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::first_few;
@@ -19,7 +18,7 @@ pub(crate) const NAMES_MAX: usize = 3;
 
 pub(super) fn groups<'f>(findings: &[&'f Problem]) -> Vec<&'f str> {
     let ids = findings.iter().flat_map(|finding| finding.groups.iter().take(SAMPLE_MAX));
-    Vec::from_iter(BTreeSet::from_iter(ids.map(String::as_str)))
+    Vec::from_iter(ids.map(String::as_str).into_set())
 }
 
 /// Returns the reasons and the steps for the findings. `is_named` is true if the conclusion already names the groups.

@@ -1,12 +1,12 @@
 //! Predicts which groups the controller's next recompute moves if nothing else changes.
 
-use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::Arc;
 
 use orrery_input::volume::Volume;
 use orrery_measure::answer::Step;
 use orrery_model::base::cast::usize_of;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::assignment::{Assignment, Health};
 use orrery_model::kaas::controller::{Inputs, recompute, rows};
@@ -130,7 +130,7 @@ fn recomputed(view: &View, groups: &[Group<'_>]) -> View {
         let rows = old.brokers.iter();
         let ids = rows.map(|row| row.id.as_str());
         let ids = ids.filter(|id| health.is_none() || view.health(id) == health);
-        ids.map(Arc::from).collect::<BTreeSet<Arc<str>>>()
+        ids.map(Arc::from).into_set()
     };
     let (alive, draining) = (with(Some(Health::Alive)), with(Some(Health::Draining)));
     let entry = |at| old.consumer_groups.get(usize_of(at));
@@ -145,7 +145,7 @@ fn recomputed(view: &View, groups: &[Group<'_>]) -> View {
             ..Assignment::default()
         }),
         rows: rows(&with(None), &alive, &draining, Some(old), &old.generated_at, &rules),
-        reported: reported.map(|entry| entry.group_id.clone()).collect(),
+        reported: reported.map(|entry| entry.group_id.clone()).into_set(),
         partitions: Vec::new(),
         controller_epoch: old.controller_epoch,
         version: old.assignment_version.saturating_add(1),

@@ -13,6 +13,7 @@ use orrery_measure::answer::Metric;
 use orrery_model::base::cast::usize_of;
 use orrery_model::base::hash::xxh64;
 use orrery_model::base::messages::{Key, Locale, Message};
+use orrery_model::base::sort::Sort;
 use orrery_model::protocol::version::Version;
 use orrery_scenario::Flavor;
 
@@ -190,7 +191,7 @@ fn pick<T: Copy>(options: &[T], seed: u32, purpose: &str) -> Option<T> {
 /// The items in an order that depends only on the key.
 fn shuffled<T>(items: impl IntoIterator<Item = T>, key: &str) -> Vec<T> {
     let mut items: Vec<_> = items.into_iter().enumerate().collect();
-    items.sort_by_cached_key(|(index, _)| xxh64(format!("{key} {index}").as_bytes()));
+    items.order_by_cached_key(|(index, _)| xxh64(format!("{key} {index}").as_bytes()));
     items.into_iter().map(|(_, item)| item).collect()
 }
 

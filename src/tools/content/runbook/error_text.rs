@@ -5,6 +5,7 @@ use std::cmp::Reverse;
 use orrery_input::log::{KafkaError, errors_named_in};
 use orrery_measure::answer::System;
 use orrery_model::base::messages::Locale;
+use orrery_model::base::sort::Sort;
 
 use super::{RunbookEntry, paragraphs};
 
@@ -53,7 +54,7 @@ pub(super) fn lookup(
     entries.retain(|entry| {
         entry.errors_in(&query) + entry.errors_in(&names) > 0 || entry.has_words(&query, locale)
     });
-    entries.sort_by_cached_key(|entry| {
+    entries.order_by_cached_key(|entry| {
         Reverse((entry.errors_in(&query), entry.mentions(&query), entry.errors_in(&names)))
     });
     // What an error means only on kaas does not replace its usual meaning, unless the query names kaas.
@@ -84,7 +85,7 @@ pub(super) fn rest(query: &str, entries: &[RunbookEntry]) -> String {
         .flat_map(|error| error.wordings.iter().map(|(_, text)| *text).chain([error.name]));
     let texts = entries.iter().flat_map(|entry| entry.errors.iter().copied()).chain(of_errors);
     let mut texts = Vec::from_iter(texts.map(str::to_lowercase));
-    texts.sort_by_key(|text| Reverse(text.len()));
+    texts.order_by_key(|text| Reverse(text.len()));
     let whole = query.to_lowercase();
     let rest = texts.iter().fold(whole.clone(), |rest, text| rest.replace(text, " "));
     match rest != whole && rest.split_whitespace().any(|word| CIRCUMSTANCES.contains(&word)) {

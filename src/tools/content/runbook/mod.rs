@@ -10,6 +10,7 @@ mod terms;
 
 use orrery_measure::answer::System;
 use orrery_model::base::messages::Locale;
+use orrery_model::base::sort::Sort;
 
 use self::entry::entries;
 pub(crate) use self::entry::paragraphs;
@@ -69,7 +70,7 @@ fn search(query: &str, system: Option<System>, locale: Locale) -> RunbookMatches
     {
         found.extend(answers);
     }
-    found.sort_by_key(|entry| !entry.scope.admits(system));
+    found.order_by_key(|entry| !entry.scope.admits(system));
     let is_guess = found.first().is_some_and(|first| !first.scope.admits(system));
     RunbookMatches { entries: found, is_guess }
 }

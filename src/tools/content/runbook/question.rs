@@ -5,8 +5,9 @@ use std::sync::LazyLock;
 
 use bm25::{Embedder, EmbedderBuilder, Scorer, Tokenizer};
 use orrery_measure::answer::System;
-use orrery_model::base::collect::grouped;
+use orrery_model::base::collect::{Collect, grouped};
 use orrery_model::base::messages::Locale;
+use orrery_model::base::sort::Sort;
 
 use super::terms::{self, Stems, Word, is_chinese, is_of_kafka};
 use super::{RunbookEntry, Scope, entries, paragraphs, symptoms};
@@ -104,7 +105,7 @@ pub(super) fn rank(question: &str, system: Option<System>) -> Ranking {
         factor * (summary + closest + TEXT_WEIGHT * text)
     });
     let mut ranked = Vec::from_iter(index.entries.iter().enumerate().zip(scores));
-    ranked.sort_by(|(_, one), (_, other)| other.total_cmp(one));
+    ranked.order_by(|(_, one), (_, other)| other.total_cmp(one));
     let least = ranked.first().map_or(0.0, |(_, best)| best * SHARE_MIN);
     let mut best = Vec::<(usize, &Indexed)>::new();
     for ((position, own), _) in ranked.into_iter().take_while(|(_, score)| *score > least) {
@@ -272,7 +273,7 @@ fn vocabulary(entries: &[Indexed]) -> BTreeMap<String, u16> {
         positions.dedup();
         (term.clone(), u16::try_from(positions.len()).unwrap_or(u16::MAX))
     };
-    grouped(uses).into_iter().map(count).collect()
+    grouped(uses).into_iter().map(count).into_map()
 }
 
 /// Documents whose terms are joined with spaces.

@@ -3,6 +3,8 @@
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
+use orrery_model::base::collect::Collect;
+
 /// How people describe the problem of one entry.
 #[derive(Default)]
 pub(super) struct Symptoms {
@@ -17,7 +19,7 @@ pub(super) fn of(id: &str) -> &'static Symptoms {
     static ALL: LazyLock<BTreeMap<&str, Symptoms>> = LazyLock::new(|| {
         let sections = include_str!("symptoms.txt").split("\n[").skip(1);
         let sections = sections.filter_map(|section| section.split_once("]\n"));
-        sections.map(|(id, text)| (id, parse(text))).collect()
+        sections.map(|(id, text)| (id, parse(text))).into_map()
     });
     ALL.get(id).unwrap_or(&NONE)
 }

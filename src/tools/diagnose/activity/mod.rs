@@ -5,7 +5,9 @@ mod lanes;
 use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_input::log::{Field, Kind, Signal};
+use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Message;
+use orrery_model::base::sort::Sort;
 
 pub use self::lanes::{Lane, Period, State};
 use crate::finding::Finding;
@@ -71,9 +73,9 @@ impl Activity {
             }
         }
         lines.extend(last.copied().into_iter().chain(recovery));
-        lines.sort_by_key(|line| line.id);
+        lines.order_by_key(|line| line.id);
         lines.dedup_by(|next, line| meaning(next) == meaning(line) && next.at - line.at < 1_000);
-        let signals = BTreeSet::from_iter(lines.iter().filter_map(|line| symptom(line)));
+        let signals = lines.iter().filter_map(|line| symptom(line)).into_set();
         let evidence = lines.into_iter().map(|line| {
             // The title of the cause would not tell its lines apart.
             let own = symptom(line).filter(|_| signals.len() > 1);
@@ -108,7 +110,7 @@ impl Activity {
         events.retain(|event| {
             event.group_id == diagnosis.group_id || diagnosis.events.contains(event)
         });
-        events.sort_by_key(|event| (event.at, &event.line.file, event.line.line));
+        events.order_by_key(|event| (event.at, &event.line.file, event.line.line));
         events.dedup_by_key(|event| &event.line);
         let (mut all, mut lanes) = (Self::default(), BTreeMap::<_, Lane>::new());
         all.is_timed = events.first().map(|one| one.at) < events.last().map(|one| one.at);

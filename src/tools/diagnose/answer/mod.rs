@@ -15,6 +15,7 @@ use orrery_model::base::collect::grouped;
 use orrery_model::base::duration::approximate;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::first_few;
+use orrery_model::base::sort::Sort;
 use orrery_scenario::Flavor;
 
 use crate::headline::Headline;
@@ -76,7 +77,7 @@ impl Investigation {
         };
         let symptoms = self.remarks_in(Role::Unexplained);
         let mut groups = Vec::from_iter(symptoms.flat_map(|remark| &remark.group_id));
-        groups.sort();
+        groups.order();
         groups.dedup();
         let mut key = keys::SYMPTOMS_IN;
         if groups.is_empty() {

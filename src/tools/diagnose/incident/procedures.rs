@@ -5,6 +5,7 @@
 use orrery_analysis::remedy::CauseRemedy;
 use orrery_measure::answer::{Step, Target, procedure};
 use orrery_model::base::messages::Message;
+use orrery_model::base::sort::Sort;
 use orrery_scenario::Flavor;
 
 use super::catalogue::{Case, entry};
@@ -62,7 +63,7 @@ pub fn procedures(cause: Cause, client: Option<&str>, only: Option<Flavor>) -> V
     for own in all.iter().map(|one| Situation::of(one)) {
         situations.extend((!situations.contains(&own)).then_some(own));
     }
-    situations.sort_by_key(|own| {
+    situations.order_by_key(|own| {
         let is_for_other = own.client.is_some() && own.client != client;
         (is_for_other, own.detail.is_some() || own.keeps_offsets, own.client.is_some())
     });

@@ -2,6 +2,7 @@
 
 use orrery_model::assignor::Assignor;
 use orrery_model::base::names::split_number;
+use orrery_model::base::sort::Sort;
 use orrery_model::base::time::Millis;
 use orrery_model::client::Command;
 use orrery_model::protocol::api::offsets_topic::{OFFSETS_PARTITIONS, partition_for};
@@ -183,7 +184,7 @@ impl<'a> Script<'a> {
     pub(super) fn finish(mut self, end: Millis) -> Value {
         let incident = self.incident;
         self.steps.retain(|(at, _)| *at <= end);
-        self.steps.sort_by_key(|(at, _)| *at);
+        self.steps.order_by_key(|(at, _)| *at);
         let (name, title) = match incident.fix {
             Some(_) => ("replay-fixed", "Replay with the fix"),
             None => ("replay", "Replay"),

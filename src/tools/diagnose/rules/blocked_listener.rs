@@ -5,6 +5,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_input::log::{Program, Signal};
+use orrery_model::base::collect::Collect;
 
 use super::common::LONG_WAIT_MS;
 use crate::Confidence::{Low, Medium};
@@ -35,7 +36,7 @@ pub(super) fn apply<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
         }
     }
     let in_listener: BTreeSet<_> =
-        waits.iter().chain(waiting.values()).flatten().map(|entry| entry.id).collect();
+        waits.iter().chain(waiting.values()).flatten().map(|entry| entry.id).into_set();
     for wait in waits {
         report(group, wait);
     }

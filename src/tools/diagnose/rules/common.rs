@@ -1,6 +1,7 @@
 //! The durations and tests that several rules share.
 
 use orrery_input::log::{Field, Kind, Program, Signal};
+use orrery_model::base::sort::Sort;
 
 use crate::finding::Finding;
 use crate::group::{Cluster, Group};
@@ -75,7 +76,7 @@ pub fn removes_member<'a>(finding: &Finding<'a>, line: &Entry<'a>, symptom: &Ent
 
 /// Each process's failures, divided at a completed join and at a new epoch or, if they have none, a long gap.
 pub fn episodes<'a>(mut failures: Vec<Entry<'a>>, group: &Group<'a>) -> Vec<Vec<Entry<'a>>> {
-    failures.sort_by_key(|entry| entry.process_key());
+    failures.order_by_key(|entry| entry.process_key());
     let continues = |one: &Entry<'a>, next: &Entry<'a>| {
         let is_unchanged = match (one.get(Field::Generation), next.get(Field::Generation)) {
             (Some(epoch), Some(later)) => epoch == later,

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use orrery_input::log::{Fault, Field, Kind, Signal};
 use orrery_model::base::messages::Message;
+use orrery_model::base::sort::Sort;
 
 use super::common::{MINUTE, SECOND};
 use crate::group::Group;
@@ -67,7 +68,7 @@ pub fn explain<'a>(failures: &mut Vec<Entry<'a>>, group: &Group<'a>) -> Option<M
         || lines.iter().any(|line| line.fault == Some(Fault::Schema));
     failures.push(clearest);
     failures.extend(lines.iter().find(|line| line.get(Field::Setting).is_some()));
-    failures.sort_by_key(|line| line.id);
+    failures.order_by_key(|line| line.id);
     failures.dedup_by_key(|line| line.id);
     let key = match clearest.fault? {
         Fault::Login if is_of_registry => keys::REGISTRY_REFUSES_LOGIN,

@@ -4,6 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_input::log::{Field, Program, Signal};
+use orrery_model::base::collect::Collect;
 
 use super::common::{SESSION_MS_MIN, STALL_MS};
 use crate::group::{Cluster, Group};
@@ -13,7 +14,7 @@ use crate::timeline::{Entry, NEIGHBOURS_MAX};
 pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
     let lines = || group.entries.iter().filter(|entry| !entry.is_from_broker());
     let last_seen: BTreeMap<_, _> =
-        lines().map(|entry| (entry.event.get(Field::Member), entry.id)).collect();
+        lines().map(|entry| (entry.event.get(Field::Member), entry.id)).into_map();
     let mut known = BTreeSet::new();
     // For each process, the last join of each member that has not left.
     let mut members = BTreeMap::<_, BTreeMap<_, Entry<'_>>>::new();

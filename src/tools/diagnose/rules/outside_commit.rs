@@ -4,6 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_input::log::{Field, Signal};
+use orrery_model::base::collect::Collect;
 
 use crate::Confidence::High;
 use crate::finding::Finding;
@@ -26,7 +27,7 @@ pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
         return;
     }
     let members = MEMBERSHIP.iter().flat_map(|signal| group.index.of(*signal));
-    let members = BTreeSet::from_iter(members.map(|line| line.event.writer()));
+    let members = members.map(|line| line.event.writer()).into_set();
     let mut clients = BTreeMap::<_, BTreeSet<_>>::new();
     for line in &group.entries {
         clients.entry(line.process_key()).or_default().extend(line.event.get(Field::Client));
@@ -35,7 +36,7 @@ pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
     let outsiders = group.index.of(Signal::ManualAssignment).iter().rev();
     let outsiders = outsiders
         .filter(|line| line.get(Field::Group).is_some() && !members.contains(&line.writer()));
-    let outsiders = BTreeMap::from_iter(outsiders.map(|line| (line.event.writer(), *line)));
+    let outsiders = outsiders.map(|line| (line.event.writer(), *line)).into_map();
     let mut evidence = Vec::new();
     for refusal in group.open(&[Signal::UnknownMember, Signal::CommitAfterRebalance]) {
         // An exception names no client, so then its process must have only one.

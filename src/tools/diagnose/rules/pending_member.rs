@@ -1,6 +1,7 @@
 //! Reports `rebalance-timeout` if a rebalance ends only when a member id expires that no client has joined with.
 
 use orrery_input::log::{Kind, Signal};
+use orrery_model::base::sort::Sort;
 
 use super::common::{AT_ONCE_MS, SESSION_MS_MIN};
 use crate::Confidence::High;
@@ -20,7 +21,7 @@ pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
         }
     }
     // The first report provides the duration.
-    waits.sort_by_key(|((start, _), end)| start.at - end.at);
+    waits.order_by_key(|((start, _), end)| start.at - end.at);
     for ((start, expiry), end) in waits {
         if end.follows_within(&expiry, AT_ONCE_MS) && end.at - start.at >= SESSION_MS_MIN {
             let finding = Finding::of_case(&Case::PENDING_MEMBER, High, vec![expiry, end]);

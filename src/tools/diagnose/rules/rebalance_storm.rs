@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use orrery_input::log::{Field, Signal};
+use orrery_model::base::sort::Sort;
 
 use super::common::{CLOSING_MS, MINUTE, SECOND};
 use crate::group::{Cluster, Group};
@@ -22,7 +23,7 @@ pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
     // A broker's log gives the reason for each rebalance, and the other rules have judged those.
     let signal = if group.index.has(&[Signal::Added]) { Signal::Rebalance } else { Signal::Joined };
     let mut repeated = group.open(&[signal]);
-    repeated.sort_by_key(|entry| entry.event.writer());
+    repeated.order_by_key(|entry| entry.event.writer());
     // A log service merges the lines of processes that have the same client id.
     let mut merged = BTreeSet::new();
     repeated.dedup_by(|next, one| {

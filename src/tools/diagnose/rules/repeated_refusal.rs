@@ -2,6 +2,7 @@
 //! finds another coordinator. The rule for the coordinator judges refusals that are close together.
 
 use orrery_input::log::Signal;
+use orrery_model::base::sort::Sort;
 
 use super::common::{MINUTE, RECOVERY};
 use super::coordinator::PAUSE_MS;
@@ -18,7 +19,7 @@ const OCCASIONS_MIN: usize = 5;
 
 pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
     let mut refusals = group.open(&[Signal::Redirected]);
-    refusals.sort_by_key(|entry| entry.event.writer());
+    refusals.order_by_key(|entry| entry.event.writer());
     let is_still_refused = |one: &Entry<'_>, next: &Entry<'_>| {
         let recovery = group.index.next_of_consumer(RECOVERY, one);
         one.writer() == next.writer()

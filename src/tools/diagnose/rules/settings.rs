@@ -8,6 +8,7 @@ use orrery_input::log::Setting::{
 };
 use orrery_input::log::{Settings, Signal};
 use orrery_input::settings::{Expected, RefusedValue};
+use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Key;
 
 use super::common::WORKING;
@@ -27,7 +28,7 @@ const MAX_SESSION_MS: u32 = 1_800_000;
 pub(super) fn apply<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
     let has_joined = group.index.has(WORKING);
     let joined_in: BTreeSet<_> =
-        group.index.of(Signal::Joined).iter().map(|entry| entry.file).collect();
+        group.index.of(Signal::Joined).iter().map(|entry| entry.file).into_set();
     let is_rejected = group.index.has(&[Signal::InvalidSessionTimeout]);
     let mut findings = Vec::new();
     for &consumer in &group.settings {

@@ -6,7 +6,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use orrery_input::log::{Kind, Signal};
 use orrery_measure::answer::then;
 use orrery_model::base::cast::u64_of;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Message;
+use orrery_model::base::sort::Sort;
 
 use super::common::{MINUTE, SECOND};
 use super::failures::{ATTEMPTS, RETRY_MS, beside, deliveries, explain, near};
@@ -45,7 +47,7 @@ pub(super) fn apply<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
             unretried.extend(own);
         }
     }
-    unretried.sort_by_key(|line| line.id);
+    unretried.order_by_key(|line| line.id);
     let passed = passed_partitions(&unretried);
     let has_passed = |line: &Entry<'a>| {
         line.record().is_some_and(|(topic, partition, _)| passed.contains(&(topic, partition)))
@@ -61,15 +63,15 @@ pub(super) fn apply<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
             skips.push(*line);
         }
     }
-    skips.sort_by_key(|line| line.id);
+    skips.order_by_key(|line| line.id);
 
-    let records = BTreeSet::from_iter(skips.iter().filter_map(Entry::record));
+    let records = skips.iter().filter_map(Entry::record).into_set();
     let mut attempts = beside(&skips, group);
     attempts.extend(lines.into_iter().filter(|line| match line.record() {
         Some(own) => records.contains(&own),
         None => near(line, &skips, SECOND, RETRY_MS),
     }));
-    attempts.sort_by_key(|line| line.id);
+    attempts.order_by_key(|line| line.id);
     attempts.dedup_by_key(|line| line.id);
     let is_unsaved =
         |line: &Entry<'_>| matches!(line.kind(), Some(Kind::DeadLetter | Kind::LostLetter));

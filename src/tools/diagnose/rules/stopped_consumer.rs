@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use orrery_input::log::{Field, Program, Signal};
+use orrery_model::base::collect::Collect;
 
 use super::common::{MINUTE, WORKING, is_close_of_sarama};
 use crate::group::{Cluster, Group};
@@ -17,8 +18,8 @@ pub(super) fn apply(group: &mut Group<'_>, cluster: &Cluster<'_>) {
     let joins = WORKING.iter().flat_map(|signal| group.index.of(*signal));
     let joins = joins.filter(|join| !join.is_from_broker());
     let members: BTreeSet<_> =
-        joins.map(|join| (join.process_key(), join.get(Field::Client))).collect();
-    let processes: BTreeSet<_> = members.iter().map(|(process, _)| *process).collect();
+        joins.map(|join| (join.process_key(), join.get(Field::Client))).into_set();
+    let processes: BTreeSet<_> = members.iter().map(|(process, _)| *process).into_set();
     let has_been_member = |entry: &Entry<'_>| match entry.get(Field::Client) {
         _ if entry.signal() == Signal::Left => true,
         None => processes.contains(&entry.process_key()),

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use orrery_input::log::{Field, Kind, Signal};
+use orrery_model::base::collect::Collect;
 
 use super::kaas_controller::FAILOVER_MS;
 use super::stated_case::has_abdicated;
@@ -34,7 +35,7 @@ pub(super) fn apply(group: &mut Group<'_>, cluster: &Cluster<'_>) {
     }
     // The latest one decides whether the fault lasts.
     for ((_, number), term) in terms.into_iter().rev() {
-        let mut latest = BTreeMap::from_iter(term.iter().copied());
+        let mut latest = term.iter().copied().into_map();
         latest.retain(|_, line| {
             line.kind() == Some(Kind::Published) || !has_abdicated(line, cluster)
         });

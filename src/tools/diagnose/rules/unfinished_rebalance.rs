@@ -2,6 +2,7 @@
 //! an excerpt of its normal beginning.
 
 use orrery_input::log::{ClientLibrary, Field, Kind, Setting, Signal};
+use orrery_model::base::sort::Sort;
 
 use super::common::{LONG_WAIT_MS, MINUTE, SECOND, subscribes};
 use super::settings::SESSION_MS;
@@ -34,7 +35,7 @@ pub(super) fn apply(group: &mut Group<'_>, cluster: &Cluster<'_>) {
             unfinished.extend((!waits_for_streams(entry, ms, group)).then_some(*entry));
         }
     }
-    unfinished.sort_by_key(|entry| entry.id);
+    unfinished.order_by_key(|entry| entry.id);
     unfinished.dedup_by_key(|entry| entry.id);
     let open = |line: &Entry<'_>| open_ms(line, group, cluster);
     group.open_wait_ms = unfinished.iter().filter_map(open).max().unwrap_or(0);

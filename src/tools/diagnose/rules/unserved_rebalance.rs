@@ -2,6 +2,7 @@
 //! after a poll or session timeout, but then holds up no other member.
 
 use orrery_input::log::{Field, Kind, Program, Signal};
+use orrery_model::base::sort::Sort;
 
 use super::common::LONG_WAIT_MS;
 use crate::Confidence::Medium;
@@ -15,12 +16,12 @@ const ENDS: [Signal; 3] = [Signal::Joined, Signal::Stable, Signal::Left];
 pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
     let is_own = |line: &&Entry<'_>| line.program == Program::Librdkafka;
     let mut lines = Vec::from_iter(group.entries.iter().filter(is_own).copied());
-    lines.sort_by_key(|line| line.event.writer());
+    lines.order_by_key(|line| line.event.writer());
     let writers = lines.chunk_by(|one, next| one.writer() == next.writer());
     let mut waits = Vec::from_iter(writers.flat_map(waits));
     waits.retain(|wait| span(wait) >= LONG_WAIT_MS);
     // The first report provides the duration.
-    waits.sort_by_key(|wait| -span(wait));
+    waits.order_by_key(|wait| -span(wait));
     for wait in waits {
         let finding = Finding::of_case(&Case::UNSERVED_REBALANCE, Medium, wait.clone());
         group.report(finding.lasting(span(&wait).unsigned_abs()));

@@ -12,6 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use orrery_measure::answer::{Source, Target, is_withheld};
+use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::split_number;
 use orrery_model::base::time::WallTime;
@@ -177,7 +178,7 @@ impl Extras {
             let [old, new] = [old, new].map(|pods| pods.get(*id).map(|pod| &pod.instance));
             old != new
         };
-        old.keys().chain(new.keys()).filter(is_changed).cloned().collect()
+        old.keys().chain(new.keys()).filter(is_changed).cloned().into_set()
     }
 
     /// How often each kaas broker has at least restarted before a later copy, as far as both show their pods.
@@ -196,7 +197,7 @@ impl Extras {
                 },
             ))
         });
-        counts.collect()
+        counts.into_map()
     }
 
     /// Whether the `StatefulSet` should no longer have this kaas broker.

@@ -4,6 +4,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use orrery_model::base::collect::Collect;
+
 use super::{Program, VALUE_BYTES_MAX};
 
 /// Some partitions of a consumer.
@@ -18,9 +20,10 @@ impl<'a> Partitions<'a> {
     /// Reads the short form.
     pub(super) fn parse(form: &'a str) -> Self {
         let topics = form.split(' ').filter_map(|topic| topic.split_once(':'));
-        let indexes = |list: &str| list.split(',').filter_map(|index| index.parse().ok()).collect();
+        let indexes =
+            |list: &str| list.split(',').filter_map(|index| index.parse().ok()).into_set();
         Self {
-            by_topic: topics.map(|(topic, list)| (topic, indexes(list))).collect(),
+            by_topic: topics.map(|(topic, list)| (topic, indexes(list))).into_map(),
             unnamed: form.parse().unwrap_or(0),
         }
     }

@@ -2,7 +2,7 @@
 //!
 //! Most are looked up by the first bytes of the message. One pass over the whole text finds the others.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::{LazyLock, OnceLock};
 
 use aho_corasick::Anchored;
@@ -10,6 +10,7 @@ use aho_corasick::automaton::Automaton as _;
 use aho_corasick::dfa::DFA;
 use memchr::memmem::Finder;
 use orrery_model::base::cast::usize_of;
+use orrery_model::base::collect::Collect;
 
 use super::message::Starts;
 use super::pattern::Position;
@@ -75,7 +76,7 @@ static ANYWHERE: LazyLock<(Vec<Option<usize>>, Option<DFA>)> = LazyLock::new(|| 
         (Position::Anywhere, _) => (Some(index), pattern.anchor()),
         (_, start) => (None, start.get(..OPENING_BYTES).unwrap_or(start)),
     });
-    let (indexes, anchors): (Vec<_>, Vec<_>) = BTreeSet::from_iter(own).into_iter().unzip();
+    let (indexes, anchors): (Vec<_>, Vec<_>) = own.into_set().into_iter().unzip();
     let anchors = anchors
         .into_iter()
         .chain(level::ANCHORS)

@@ -19,6 +19,7 @@ mod yaml;
 use std::collections::BTreeSet;
 
 use orrery_model::base::cast::u64_of;
+use orrery_model::base::collect::Collect;
 
 use self::keys::Mention;
 
@@ -106,7 +107,7 @@ pub fn read(text: &str, name: &str, is_log: bool) -> Reading {
     if !is_log && (!owners.is_empty() || is_source_code(name)) {
         // In source code, the value of an assignment may hold further settings.
         if is_source_code(name) {
-            found.read_lines = found.mentions.iter().map(|own| own.line).collect();
+            found.read_lines = found.mentions.iter().map(|own| own.line).into_set();
         }
         let lines = (1..).zip(start.lines());
         let unread = lines
@@ -118,7 +119,7 @@ pub fn read(text: &str, name: &str, is_log: bool) -> Reading {
     }
     let keys = owners.iter().flat_map(|owner| &owner.lines);
     Reading {
-        count: u64_of(keys.collect::<BTreeSet<_>>().len()),
+        count: u64_of(keys.into_set().len()),
         owners,
         // Any log can have lines that resemble YAML.
         problem: found.problem.filter(|_| !is_log),

@@ -2,6 +2,9 @@
 
 use std::collections::btree_map::Entry;
 
+use orrery_model::base::collect::Collect;
+use orrery_model::base::sort::Sort;
+
 use super::keys::{Fact, Mention};
 use super::place::{CHANNEL, Place, SINK, WORKER};
 use super::{Setting, Settings, UnresolvedReason};
@@ -22,7 +25,7 @@ pub(super) fn resolve(mentions: &[Mention], is_overlay: bool) -> Option<Vec<Sett
         if !is_kafka && (settings.lines.len() < 2 || settings.lines.keys().all(|key| key.is_id())) {
             settings.lines.retain(|key, _| !key.is_id());
             settings.unresolved =
-                settings.lines.keys().map(|key| (*key, UnresolvedReason::Owner)).collect();
+                settings.lines.keys().map(|key| (*key, UnresolvedReason::Owner)).into_map();
             settings.values.clear();
         } else if settings.lines.keys().any(|key| key.is_of_consumer() && !key.is_id()) {
             add_missing(&mut settings, &place, &mentions, is_overlay);
@@ -152,7 +155,7 @@ fn inherited(place: &Place, mentions: &[Mention]) -> Settings {
     };
     let mut applying: Vec<_> =
         mentions.iter().filter(|mention| place.inherits(&mention.place)).collect();
-    applying.sort_by_cached_key(|mention| precedence(mention));
+    applying.order_by_cached_key(|mention| precedence(mention));
     let mut settings = Settings::default();
     for (index, mention) in applying.iter().enumerate() {
         let Fact::Value(setting, value, reason) = &mention.fact else {

@@ -5,6 +5,7 @@
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
+use orrery_model::base::sort::Sort;
 use regex::Regex;
 
 use self::Expected::{
@@ -132,7 +133,7 @@ pub fn refused_values(text: &str, name: &str) -> Vec<RefusedValue> {
         (!(is_escaped_well && is_accepted)).then_some(RefusedValue { line, key, expected })
     });
     let mut refused = Vec::from_iter(refused);
-    refused.sort_by_key(|value| value.line);
+    refused.order_by_key(|value| value.line);
     refused.truncate(MENTIONS_MAX);
     refused
 }

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use orrery_model::base::cast::u64_of;
+use orrery_model::base::collect::Collect;
 
 use super::template::without_actions;
 use super::tree::{self, Node, Value};
@@ -146,7 +147,7 @@ impl Found {
             self.mentions.iter_mut().skip(start).for_each(|mention| mention.line = line);
             // A folded string may go on for as many lines as it has words.
             let count = if inner.is_empty() { 0 } else { text.split(' ').count() };
-            inner = (line..).take(count.min(1_000)).collect();
+            inner = (line..).take(count.min(1_000)).into_set();
         }
         self.read_lines.extend(inner);
     }

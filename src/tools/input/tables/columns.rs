@@ -8,6 +8,8 @@
 use std::ops::RangeInclusive;
 use std::sync::Arc;
 
+use orrery_model::base::sort::Sort;
+
 use super::header::{Column, Header, words};
 
 /// The cells of a row, each with its column.
@@ -90,7 +92,7 @@ impl Header {
     fn unaligned<'a>(&self, line: &'a str, words: &[(usize, &'a str)]) -> Option<Row<'a>> {
         let mut rows = Vec::new();
         self.match_words(line, words, &mut Row::default(), &mut rows);
-        rows.sort_by_key(Row::likelihood);
+        rows.order_by_key(Row::likelihood);
         let best = rows.pop()?;
         let is_unique = rows.last().is_none_or(|next| next.likelihood() < best.likelihood());
         is_unique.then_some(best)

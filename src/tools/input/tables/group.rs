@@ -5,6 +5,8 @@ use std::sync::Arc;
 
 use orrery_model::assignor::Assignor;
 use orrery_model::base::cast::u32_of;
+use orrery_model::base::collect::Collect;
+use orrery_model::base::sort::Sort;
 
 use super::Location;
 use super::columns::{Row, assignment, broker_id};
@@ -112,7 +114,7 @@ impl Group {
             return owners.into_values().collect();
         }
         let mut members = self.member_rows.clone();
-        members.sort_by(|one, other| one.id.cmp(&other.id));
+        members.order_by(|one, other| one.id.cmp(&other.id));
         members.dedup_by(|one, other| one.id == other.id);
         for member in members.iter_mut().filter(|member| member.assignment.is_empty()) {
             member.assignment = owners.remove(&member.id).unwrap_or_default().assignment;
@@ -161,7 +163,7 @@ impl Group {
     pub fn consumed_topics(&self) -> BTreeMap<Arc<str>, u32> {
         let owned: Vec<_> =
             self.members().into_iter().flat_map(|member| member.assignment).collect();
-        let names: BTreeSet<_> = owned.iter().map(|(topic, _)| topic).collect();
+        let names: BTreeSet<_> = owned.iter().map(|(topic, _)| topic).into_set();
         let described = self.offsets.iter().flat_map(|row| &row.partition);
         let mut topics = BTreeMap::<Arc<str>, u32>::new();
         for (topic, index) in described.chain(&owned).filter(|(topic, _)| names.contains(topic)) {
@@ -317,8 +319,7 @@ impl Group {
                     id: row.text(Column::Member).unwrap_or_default().into(),
                     instance_id: owned(Column::Instance),
                     partitions: row.count(Column::PartitionCount).unwrap_or_default(),
-                    is_reconciling: !BTreeSet::from_iter(&target)
-                        .is_subset(&BTreeSet::from_iter(&assignment)),
+                    is_reconciling: !(&target).into_set().is_subset(&(&assignment).into_set()),
                     assignment,
                 });
             }

@@ -2,6 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use orrery_model::base::sort::Sort;
+
 use super::columns::{Row, ends_in_uuid};
 use super::header::Column;
 
@@ -31,7 +33,7 @@ impl HostMasks {
         }
         let mut masked = line.to_owned();
         // A mask can have fewer bytes than its host, so the last one is replaced first.
-        hosts.sort_by_key(|(host, _)| host.as_ptr());
+        hosts.order_by_key(|(host, _)| host.as_ptr());
         for (host, number) in hosts.into_iter().rev() {
             let start = host.as_ptr().addr().wrapping_sub(line.as_ptr().addr());
             let range = start..start.saturating_add(host.len());

@@ -3,6 +3,8 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use orrery_model::base::collect::Collect;
+
 /// The lines that [`read`] uses. The others can be the tool's warnings, which name brokers.
 pub(super) fn used_lines(text: &str) -> String {
     let lines = text.split_inclusive('\n');
@@ -16,5 +18,5 @@ pub(super) fn read(text: &str) -> BTreeMap<(Arc<str>, u32), u64> {
         let (partition, offset) = numbers.split_once(':')?;
         Some(((topic.into(), partition.parse().ok()?), offset.parse().ok()?))
     });
-    rows.collect()
+    rows.into_map()
 }

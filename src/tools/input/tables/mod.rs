@@ -36,6 +36,7 @@ use std::sync::Arc;
 
 use orrery_measure::arguments::{ArgumentError, Problem};
 use orrery_model::base::cast::usize_of;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::json::Pos;
 use orrery_model::base::messages::Message;
 use orrery_model::protocol::api::offsets_topic::{
@@ -351,7 +352,7 @@ impl Tables {
         let replicas = self.partitions().iter().flat_map(|row| &row.replicas);
         let coordinators = self.groups.values().filter_map(|group| self.coordinator_of(group));
         let known = replicas.chain(&self.listed_brokers).copied();
-        known.chain(coordinators).collect()
+        known.chain(coordinators).into_set()
     }
 
     /// The brokers that kcat lists, or else those that are in sync for an online partition. The
@@ -365,7 +366,7 @@ impl Tables {
             return self.brokers();
         }
         let online = self.partitions().iter().filter(|row| row.leader.is_some());
-        online.flat_map(|row| row.isr.iter().copied()).collect()
+        online.flat_map(|row| row.isr.iter().copied()).into_set()
     }
 
     /// The text of a line; empty after redaction.

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use orrery_model::assignor::Assignor;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::pseudonyms::Pseudonyms;
 use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
 
@@ -74,9 +75,9 @@ impl Redaction {
             extras.log_starts.insert((self.of("topic", &topic).into(), index), offset);
         }
         let earlier = extras.earlier.iter();
-        extras.earlier = earlier.map(|(id, progress)| (self.of("group", id), *progress)).collect();
+        extras.earlier = earlier.map(|(id, progress)| (self.of("group", id), *progress)).into_map();
         let streams = extras.streams_without_offsets.iter();
-        extras.streams_without_offsets = streams.map(|id| self.of("group", id)).collect();
+        extras.streams_without_offsets = streams.map(|id| self.of("group", id)).into_set();
     }
 
     fn group(&mut self, group: &mut Group) {

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::num::NonZeroU32;
 
 use orrery_model::base::cast::u32_of;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::limits::{OFFSETS_PARTITIONS_MAX, within};
 use orrery_model::base::messages::Message;
 use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
@@ -113,7 +114,7 @@ impl OffsetsTopic {
                 (None, None) => {}
             }
         }
-        Some(settings.into_iter().collect())
+        Some(settings.into_iter().into_map())
     }
 
     /// Replaces the values of its settings that can hold a name.
@@ -252,7 +253,7 @@ impl OffsetsPartition {
         let state = |row: &Self| OffsetsPartition {
             at: Location::default(),
             min_isr: row.min_isr.filter(|_| self.min_isr.and(other.min_isr).is_some()),
-            isr: Vec::from_iter(std::collections::BTreeSet::from_iter(row.isr.iter().copied())),
+            isr: Vec::from_iter(row.isr.iter().copied().into_set()),
             ..row.clone()
         };
         state(self) == state(other)

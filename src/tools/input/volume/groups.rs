@@ -2,10 +2,11 @@
 
 use std::borrow::Cow;
 use std::cell::LazyCell;
-use std::collections::BTreeSet;
 use std::mem::take;
 
 use orrery_model::base::cast::{u32_of, usize_of};
+use orrery_model::base::collect::Collect;
+use orrery_model::base::sort::Sort;
 use orrery_model::protocol::version::Version;
 
 use super::{GroupFile, RunningVersion, Volume};
@@ -24,10 +25,10 @@ impl Volume {
         let (known, assignment) = (self.version.known(), self.accepted().cloned());
         let pins = LazyCell::new(|| {
             let entries = assignment.iter().flat_map(|file| &file.consumer_groups);
-            BTreeSet::from_iter(entries.map(|entry| &*entry.group_id))
+            entries.map(|entry| &*entry.group_id).into_set()
         });
         let unusual = Vec::from_iter(files.extract_if(.., |file| !file.has_one_reading()));
-        let names = BTreeSet::from_iter(unusual.iter().map(|file| file.name().to_owned()));
+        let names = unusual.iter().map(|file| file.name().to_owned()).into_set();
         for mut file in unusual {
             let name = file.name().to_owned();
             let pinned = |id: &String| [&name, id].map(|id| pins.contains(id.as_str()));
@@ -55,7 +56,7 @@ impl Volume {
         }
         self.groups = files;
         for files in [&mut self.groups, &mut self.nested_groups, &mut self.hidden_groups] {
-            files.sort_by(|left, right| left.group_id.cmp(&right.group_id));
+            files.order_by(|left, right| left.group_id.cmp(&right.group_id));
         }
     }
 

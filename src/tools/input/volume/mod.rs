@@ -12,10 +12,10 @@ mod paths;
 mod reader;
 mod version;
 
-use std::collections::BTreeMap;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use orrery_model::base::collect::Collect;
 use orrery_model::base::json::JsonError;
 use orrery_model::base::messages::Locale;
 use orrery_model::kaas::assignment::{Assignment, Decoder, JsonIndex};
@@ -196,7 +196,7 @@ impl Volume {
                 .filter(|path| super::policy::may_open(path) && *path != MANIFEST)?;
             Some((path.to_owned(), file.text.clone()?))
         };
-        files.iter().filter_map(entry).collect()
+        files.iter().filter_map(entry).into_map()
     }
 
     /// Like [`Self::texts`], with an invalid file for each group whose own cannot be read, so that

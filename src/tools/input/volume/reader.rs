@@ -6,6 +6,7 @@ use orrery_measure::answer::Source;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::limits::VOLUME_OFFSETS_MAX;
 use orrery_model::base::messages::{Locale, Message};
+use orrery_model::base::sort::Sort;
 use orrery_model::kaas::assignment::Decoder;
 use orrery_model::kaas::files::ASSIGNMENT;
 
@@ -189,7 +190,7 @@ impl Reader {
                 Some(_) => volume.unread.push((ROOT_DIR.to_owned(), Some(reason))),
             }
         }
-        (volume.groups).sort_by(|left, right| left.group_id.cmp(&right.group_id));
+        (volume.groups).order_by(|left, right| left.group_id.cmp(&right.group_id));
         volume.groups.dedup_by(|next, kept| {
             let is_same = next.group_id == kept.group_id;
             if is_same {
@@ -197,7 +198,7 @@ impl Reader {
             }
             is_same
         });
-        volume.slots.sort_by_key(|file| file.slot);
+        volume.slots.order_by_key(|file| file.slot);
         volume
     }
 }

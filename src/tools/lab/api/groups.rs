@@ -1,9 +1,8 @@
 //! Forwards group and offset requests to the simulation.
 
-use std::collections::BTreeSet;
-
 use kafka_protocol::messages::ApiKey;
 use kafka_protocol::protocol::{self as codec, Decodable, Encodable};
+use orrery_model::base::collect::Collect;
 use orrery_model::base::json::{Json, Kind};
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::versions;
@@ -165,7 +164,7 @@ fn check_repetitions(body: &Json) -> Result<(), Message> {
             );
         }
     }
-    if subjects.len() - BTreeSet::from_iter(&subjects).len() > REPETITIONS {
+    if subjects.len() - (&subjects).into_set().len() > REPETITIONS {
         return Err(limits::exceeded(keys::LAB_REPEATED, REPETITIONS));
     }
     Ok(())

@@ -15,6 +15,7 @@ use kafka_protocol::messages::{
     BrokerId, DescribeClusterRequest, DescribeClusterResponse, DescribeTopicPartitionsRequest,
     DescribeTopicPartitionsResponse, MetadataRequest, MetadataResponse,
 };
+use orrery_model::base::collect::Collect;
 use orrery_model::base::json::{quoted, shortened};
 use orrery_model::base::messages::Message;
 use uuid::Uuid;
@@ -79,8 +80,8 @@ fn requested(
     let (by_name, by_id): (Vec<_>, Vec<_>) =
         wanted.iter().partition(|topic| topic.topic_id.is_nil());
     let names = by_name.iter().filter_map(|topic| topic.name.as_ref());
-    let names: BTreeSet<_> = names.map(|name| name.as_str()).collect();
-    let ids: BTreeSet<_> = by_id.iter().map(|topic| topic.topic_id).collect();
+    let names: BTreeSet<_> = names.map(|name| name.as_str()).into_set();
+    let ids: BTreeSet<_> = by_id.iter().map(|topic| topic.topic_id).into_set();
     if creates {
         topics::create_missing(backend, &names);
     }
@@ -151,8 +152,8 @@ pub(super) fn partitions(backend: &mut Backend, frame: &Frame) -> Handled {
     let request: DescribeTopicPartitionsRequest = frame.decode()?;
     let topology = &backend.topology;
     let names: BTreeSet<_> = match request.topics.is_empty() {
-        true => topology.topics.keys().map(|name| &**name).collect(),
-        false => request.topics.iter().map(|topic| topic.name.as_str()).collect(),
+        true => topology.topics.keys().map(|name| &**name).into_set(),
+        false => request.topics.iter().map(|topic| topic.name.as_str()).into_set(),
     };
     let cursor = request.cursor.as_ref();
     let (first, first_index) =

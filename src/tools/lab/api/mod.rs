@@ -14,14 +14,14 @@ mod transactions;
 use std::ops::RangeInclusive;
 use std::sync::OnceLock;
 
-use orrery_model::base::messages::Message;
-use orrery_model::base::time::Millis;
-use orrery_scenario::Flavor;
-
 use kafka_protocol::ResponseError;
 use kafka_protocol::messages::api_versions_response::ApiVersion;
 use kafka_protocol::messages::{self, ApiKey, ApiVersionsRequest, ApiVersionsResponse};
 use kafka_protocol::protocol::Encodable;
+use orrery_model::base::messages::Message;
+use orrery_model::base::sort::Sort;
+use orrery_model::base::time::Millis;
+use orrery_scenario::Flavor;
 pub(super) use topics::check_topic_name;
 
 use super::backend::Backend;
@@ -163,7 +163,7 @@ fn version_list(flavor: Flavor) -> ApiVersionsResponse {
             .with_max_version(*api.versions.end())
     };
     let mut entries: Vec<_> = served(flavor).iter().map(entry).collect();
-    entries.sort_by_key(|entry| entry.api_key);
+    entries.order_by_key(|entry| entry.api_key);
     ApiVersionsResponse::default().with_api_keys(entries)
 }
 

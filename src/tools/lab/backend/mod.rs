@@ -9,6 +9,7 @@ use std::sync::Arc;
 
 use orrery_measure::arguments::ArgumentError;
 use orrery_model::base::cast::{u64_of, usize_of};
+use orrery_model::base::collect::Collect;
 use orrery_model::base::error::ModelError;
 use orrery_model::base::json::Json;
 use orrery_model::base::messages::Message;
@@ -283,7 +284,7 @@ impl Backend {
         cluster
             .flat_map(|cluster| cluster.lost_offsets().since(self.simulation.now()))
             .map(|(group, partition)| (group.clone(), partition.to_owned()))
-            .collect()
+            .into_set()
     }
 
     fn report_losses(&mut self, known: &BTreeSet<(Arc<str>, String)>) {

@@ -5,6 +5,7 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use orrery_analysis::evidence::coverage::Coverage;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::duration::tenths;
 use orrery_model::base::json::{quoted, shortened};
 use orrery_model::base::messages::{Key, Message};
@@ -96,7 +97,7 @@ impl Observer {
 
     /// What the lab has written to and no group has been assigned: whole topics, or else partitions.
     fn unread(&self, lab: &LabState<'_>) -> Vec<String> {
-        let read: BTreeSet<_> = self.readers.keys().map(|(topic, _)| topic).collect();
+        let read: BTreeSet<_> = self.readers.keys().map(|(topic, _)| topic).into_set();
         let unread = self.written.iter().filter(|key| {
             !self.readers.contains_key(*key) && lab.topology.partition(key).is_some()
         });
@@ -187,7 +188,7 @@ impl Group {
 
     fn fetched_topics(&self) -> BTreeSet<&Arc<str>> {
         let fetched = self.partitions.iter().filter(|(_, own)| own.has_fetched());
-        fetched.map(|((topic, _), _)| topic).collect()
+        fetched.map(|((topic, _), _)| topic).into_set()
     }
 
     /// The topics that it has fetched without a report, although it reports others.

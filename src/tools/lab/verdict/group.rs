@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 
+use orrery_model::base::collect::Collect;
 use orrery_model::base::time::Millis;
 use orrery_model::protocol::group::GroupState;
 
@@ -91,7 +92,7 @@ impl Group {
             return keys.iter().for_each(|key| self.forget(key, lab));
         };
         let previous = std::mem::replace(&mut member.partitions, keys.clone());
-        let kept: BTreeMap<_, _> = keys.iter().map(|key| (key, ())).collect();
+        let kept: BTreeMap<_, _> = keys.iter().map(|key| (key, ())).into_map();
         for key in previous.iter().filter(|key| !kept.contains_key(key)) {
             if let Some(progress) = self.partitions.get_mut(key) {
                 progress.owner.take_if(|owner| owner == id);
@@ -144,7 +145,7 @@ impl Group {
     /// A stable group that owns no partition of a topic, but others, no longer subscribes to it.
     fn release_topics(&mut self) {
         let owned = self.partitions.iter().filter(|(_, progress)| self.owner(progress).is_some());
-        let topics: BTreeSet<_> = owned.map(|(key, _)| key.0.clone()).collect();
+        let topics: BTreeSet<_> = owned.map(|(key, _)| key.0.clone()).into_set();
         for (key, progress) in &mut self.partitions {
             progress.is_released = !topics.is_empty() && !topics.contains(&key.0);
         }
@@ -220,7 +221,7 @@ impl Group {
             is_overdue: false,
             members: members.min(self.members.len()),
             heard_after: now,
-            marks: marks.collect(),
+            marks: marks.into_map(),
         });
     }
 
@@ -306,5 +307,5 @@ impl Group {
 fn committed_offsets(group: &str, lab: &LabState<'_>) -> BTreeMap<PartitionKey, i64> {
     let offsets = lab.simulation.cluster().resident_group(group).map(|group| group.offsets());
     let offsets = offsets.into_iter().flatten();
-    offsets.filter_map(|own| Some(((own.topic, own.partition), own.offset?))).collect()
+    offsets.filter_map(|own| Some(((own.topic, own.partition), own.offset?))).into_map()
 }

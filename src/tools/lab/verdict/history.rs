@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
 use orrery_measure::ownership::{Consumption, Observed, ObservedMember, ObservedRow};
+use orrery_model::base::collect::Collect;
 use orrery_model::base::time::Millis;
 
 use super::group::Group;
@@ -79,7 +80,7 @@ impl Group {
     pub(super) fn observed(&self, lab: &LabState<'_>) -> Observed {
         let (mut members, mut indexes) = (Vec::new(), BTreeMap::new());
         let clients: BTreeMap<_, _> =
-            self.members.values().map(|member| (&member.client, ())).collect();
+            self.members.values().map(|member| (&member.client, ())).into_map();
         let are_distinct = clients.len() == self.members.len();
         let mut index_of = |[id, client]: &[Arc<str>; 2]| {
             *indexes.entry(id.clone()).or_insert_with(|| {

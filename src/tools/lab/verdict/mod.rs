@@ -14,6 +14,7 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use orrery_measure::ownership::Observed;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
 use orrery_model::protocol::api::consumer_group::GroupType;
@@ -388,7 +389,7 @@ fn classic_assignments(
             });
             (member.id.clone(), keys.collect())
         })
-        .collect();
+        .into_map();
     group.members.retain(|id, _| members.contains_key(id));
     members.into_iter().collect()
 }

@@ -8,6 +8,7 @@ use orrery_figure::{Figure, Frame, Subject};
 use orrery_measure::answer::{Tone, sentence};
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
+use orrery_model::base::sort::Sort;
 use orrery_review::{Bar, Distribution, Shares};
 
 use crate::keys;
@@ -142,7 +143,7 @@ impl Plot {
         let pitch = ((area.width - 2 * LABEL_SPACE) / count).clamp(1, PITCH_MAX);
         let (is_named, mut bars) = (self.is_named, Vec::from_iter(&own.bars));
         if !is_named {
-            bars.sort_by_key(|bar| std::cmp::Reverse(bar.groups));
+            bars.order_by_key(|bar| std::cmp::Reverse(bar.groups));
         }
         let (left, base) = (area.centre_x() - count * pitch / 2, area.bottom() - BELOW);
         let (room, inset) = (base - area.y - ABOVE, (pitch / 12).max(i32::from(pitch > 2)));

@@ -6,6 +6,7 @@ use orrery_measure::answer::{Amount, Metric, Tone};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Locale, Message};
 use orrery_model::base::names::shown;
+use orrery_model::base::sort::Sort;
 use orrery_scenario::walkthrough::{FigureKind, Step, TEXT_MAX, Text as Caption};
 
 use super::ShownStep;
@@ -131,7 +132,7 @@ impl ShownStep {
             // A comparison is about the rows that differ.
             let is_equal = |values: &[_]| values.iter().all(|value| Some(value) == values.first());
             if runs.len() > 1 {
-                some.sort_by_key(|(_, values)| is_equal(values));
+                some.order_by_key(|(_, values)| is_equal(values));
                 for (_, values) in some.iter_mut().filter(|(_, values)| is_equal(values)) {
                     values.iter_mut().flatten().for_each(|value| value.1 = Tone::Ok);
                 }

@@ -11,6 +11,7 @@ use orrery_figure::{
 use orrery_measure::ownership::Workload;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
+use orrery_model::base::sort::Sort;
 use orrery_model::base::time::Millis;
 use orrery_scenario::walkthrough::{FigureKind, Part, Step};
 use orrery_session::Session;
@@ -153,7 +154,7 @@ impl ShownStep {
         let run = |index: &usize| Some((*index, self.runs.get(*index)?));
         let mut runs = Vec::from_iter(indexes.iter().filter_map(run));
         // As on the stage, kaas stands above a changed design.
-        runs.sort_by_key(|(_, run)| !run.session.timed_design().is_kaas());
+        runs.order_by_key(|(_, run)| !run.session.timed_design().is_kaas());
         let figures = match (self.has_costs(), self.is_chart()) {
             _ if let Some(picture) = &self.picture => vec![review::draw(frame, picture)],
             (true, false) => vec![self.draw_costs(frame)],
@@ -252,7 +253,7 @@ impl ShownStep {
         let mut marks =
             Vec::from_iter(actions.map(|action| (action.at, session.label(&action.kind))));
         marks.reverse();
-        marks.sort_by_key(|(at, _)| Some(*at) != self.step.from);
+        marks.order_by_key(|(at, _)| Some(*at) != self.step.from);
         marks
     }
 

@@ -4,7 +4,9 @@
 
 use std::collections::BTreeMap;
 
+use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Locale;
+use orrery_model::base::sort::Sort;
 use orrery_model::kaas::assignment::Health;
 use orrery_scenario::walkthrough::{
     Comparison, FigureKind, Made, STEPS_MAX, SUBJECT_MAX, Step, TEXT_MAX, Text, digest,
@@ -64,8 +66,8 @@ fn run_digest(session: &Session) -> u32 {
     let groups = groups.map(|own| (&*own.id, own.coordinator.as_deref()));
     digest(&(
         Vec::from_iter(changes.iter().map(|own| (own.rule, &own.value))),
-        BTreeMap::from_iter(brokers),
-        BTreeMap::from_iter(groups),
+        brokers.into_map(),
+        groups.into_map(),
     ))
 }
 
@@ -164,7 +166,7 @@ pub fn take_dropped(steps: &mut [Step]) -> Vec<String> {
 
 fn keep_dropped(steps: &mut [Step], mut dropped: Vec<String>) {
     dropped.retain(|subject| !subject.contains(DETAIL));
-    dropped.sort();
+    dropped.order();
     dropped.dedup();
     dropped.truncate(STEPS_MAX);
     if let Some(made) = steps.iter_mut().find_map(|step| step.made.as_mut()) {

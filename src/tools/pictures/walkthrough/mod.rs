@@ -31,6 +31,7 @@ use std::sync::{Arc, OnceLock};
 use orrery_measure::answer::Answer;
 use orrery_measure::ownership::Ownership;
 use orrery_model::base::cast::u64_of;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::{Locale, Message};
 use orrery_model::base::names::shown;
 use orrery_review::Picture;
@@ -235,7 +236,7 @@ impl ShownStep {
         let texts = captions.chain(summaries).flat_map(|(text, run)| {
             [Locale::English, Locale::Chinese].map(|locale| (text.get(locale), run))
         });
-        texts.flat_map(|(text, run)| caption::unfilled(self, text, run)).collect()
+        texts.flat_map(|(text, run)| caption::unfilled(self, text, run)).into_set()
     }
 
     /// The group whose route or figure is drawn.

@@ -9,7 +9,9 @@ use orrery_analysis::tables::{Analysis, BrokerReport, GroupReport, Lag, Totals};
 use orrery_analysis::volume::report::OffsetReport;
 use orrery_input::copy::Extras;
 use orrery_input::tables::{Group, Tables};
+use orrery_model::base::collect::Collect;
 use orrery_model::base::list::List;
+use orrery_model::base::sort::Sort;
 use orrery_model::kaas::assignment::Health;
 use orrery_scenario::Flavor;
 use serde::Serialize;
@@ -150,7 +152,7 @@ fn offsets(group: &Group) -> Vec<OffsetReport> {
             metadata: None,
         })
     }));
-    offsets.sort_by_cached_key(|own| format!("{}/{}", own.topic, own.partition));
+    offsets.order_by_cached_key(|own| format!("{}/{}", own.topic, own.partition));
     offsets
 }
 
@@ -170,7 +172,7 @@ fn health(tables: &Tables, running: BTreeSet<u32>) -> impl Fn(&str) -> Option<He
     let running = if is_complete {
         running
     } else {
-        online.flat_map(|row| row.isr.iter().copied()).collect()
+        online.flat_map(|row| row.isr.iter().copied()).into_set()
     };
     move |broker| match broker.parse().is_ok_and(|id| running.contains(&id)) {
         true => Some(Health::Alive),

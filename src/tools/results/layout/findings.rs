@@ -8,6 +8,7 @@ use orrery_analysis::problem::Problem;
 use orrery_analysis::registry::Severity;
 use orrery_measure::answer::{Answer, Layout, Step, Target, step_blocks, variables};
 use orrery_model::base::cast::u64_of;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::doc::{Block, Doc, Style, as_section};
 use orrery_model::base::list::List;
 use orrery_model::base::messages::Message;
@@ -40,7 +41,7 @@ pub fn sections(kinds: Vec<List<Problem>>, answer: &Answer, layout: Layout) -> D
         legends: variables(&answer.steps, &answer.target)
             .map(|legend| layout.say(legend))
             .into_iter()
-            .collect(),
+            .into_set(),
         pending: None,
     }));
     Box::new(kinds.into_iter().flat_map(move |findings| {

@@ -3,11 +3,12 @@
 //! No rule is implemented here. The tables are filled by calling the routing, controller,
 //! coordinator and sweep code that the full simulation uses.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::iter::repeat_n;
 use std::sync::Arc;
 
 use orrery_model::base::cast::{u32_of, u64_of, usize_of};
+use orrery_model::base::collect::Collect;
 use orrery_model::base::error::ModelError;
 use orrery_model::base::limits::within;
 use orrery_model::kaas::assignment::{Assignment, GroupEntry, Health};
@@ -173,7 +174,7 @@ impl RuleTable {
     /// The ids of these groups.
     pub(crate) fn ids(&self, groups: GroupSet) -> BTreeSet<Arc<str>> {
         let ids = self.each_group().zip(&self.groups);
-        ids.filter(|(group, _)| groups.contains(*group)).map(|(_, id)| id.clone()).collect()
+        ids.filter(|(group, _)| groups.contains(*group)).map(|(_, id)| id.clone()).into_set()
     }
 
     pub(crate) fn each_broker(&self) -> impl DoubleEndedIterator<Item = u32> + use<> {
@@ -192,10 +193,10 @@ impl RuleTable {
         let of = |health| -> BTreeSet<Arc<str>> {
             let brokers = self.each_broker().zip(&self.brokers);
             let other = brokers.filter(|(broker, _)| Self::health(number, *broker) == health);
-            other.map(|(_, id)| id.clone()).collect()
+            other.map(|(_, id)| id.clone()).into_set()
         };
         let (alive, draining) = (of(Health::Alive), of(Health::Draining));
-        let registered = self.brokers.iter().cloned().collect();
+        let registered = self.brokers.iter().cloned().into_set();
         let (entries, choices) = (number >> self.health_bits(), u32_of(self.brokers.len()) + 2);
         let entry = |(group, id): (u32, &Arc<str>)| {
             let choice = entries / choices.pow(group) % choices;
@@ -264,7 +265,7 @@ impl RuleTable {
             });
         }
         let memory = self.groups.iter().map(|id| (id.clone(), Arc::default()));
-        let memory = Arc::new(BTreeMap::from_iter(memory));
+        let memory = Arc::new(memory.into_map());
         for (id, pinned) in self.brokers.iter().zip(pinned) {
             let mut broker = Broker::fresh(id.clone());
             broker.swap(view.clone());

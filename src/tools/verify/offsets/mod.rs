@@ -15,6 +15,7 @@ use std::cell::RefCell;
 use std::collections::{BTreeMap, VecDeque};
 
 use orrery_model::base::cast::{u32_of, usize_of};
+use orrery_model::base::collect::Collect;
 use orrery_model::base::json::Json;
 use orrery_model::base::lookup::Lookup;
 use orrery_model::base::messages::Message;
@@ -151,7 +152,7 @@ impl OffsetsSearch {
         let order =
             |violation: &Violation| Order { events: violation.events.clone(), home: self.home };
         let all = self.violations.iter();
-        all.map(|(guarantee, violation)| (guarantee.id(), order(violation))).collect()
+        all.map(|(guarantee, violation)| (guarantee.id(), order(violation))).into_map()
     }
 
     fn has_more(&self) -> bool {

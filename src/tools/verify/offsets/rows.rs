@@ -4,6 +4,7 @@ use std::ops::Range;
 
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
+use orrery_model::base::sort::Sort;
 use orrery_model::kaas::cluster::Loss;
 use orrery_model::protocol::rules::Rules;
 use orrery_scenario::RunError;
@@ -90,7 +91,7 @@ impl<'a> Outline<'a> {
         }
         let requests = events.iter().filter(|event| request(event).is_some());
         let mut brokers = Vec::from_iter(requests.filter_map(|event| index_of(event.broker())));
-        brokers.sort_unstable();
+        brokers.order();
         brokers.dedup();
         let writes = |moments: &Vec<Moment>| matches!(moments[..], [.., before, after] if before.stored != after.stored);
         let is_commit = matches!(events.last(), Some(Event::Commit { .. } | Event::EndTxn(_)));

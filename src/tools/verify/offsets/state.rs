@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use orrery_model::base::lookup::Lookup;
+use orrery_model::base::sort::Sort;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::cluster::Cluster;
 use orrery_model::kaas::offsets::{Fence, OffsetsFile, parse_key};
@@ -210,7 +211,7 @@ impl State {
             }
         }
         // A move by a pin is tried after one by a failure, which is the usual cause.
-        changes.sort_by_key(|event| matches!(event, Event::Pin(_)));
+        changes.order_by_key(|event| matches!(event, Event::Pin(_)));
         [requests, changes].concat()
     }
 

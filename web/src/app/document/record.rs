@@ -1,6 +1,7 @@
 //! The JSON record of a document in links and in browser storage. See docs/ARCHITECTURE.md.
 
 use orrery_model::base::json::Json;
+use orrery_model::base::sort::Sort;
 use orrery_model::base::time::Millis;
 use orrery_model::kaas::command::Command;
 use orrery_scenario::Step;
@@ -108,7 +109,7 @@ impl UndoUnit {
     /// Takes the unit's steps from the scenario's. Returns them with the time that passes.
     fn into_edit(self, steps: &mut &[Step]) -> Option<(Vec<Json>, Millis)> {
         let add = |mut groups: Vec<String>, inactive: bool| {
-            groups.sort();
+            groups.order();
             groups.dedup();
             Command::AddGroups { groups, inactive }
         };

@@ -3,6 +3,7 @@
 use gloo::utils::document_element;
 use orrery_figure::{Palette, Sheet};
 use orrery_measure::answer::{Answer, Tone, value};
+use orrery_model::base::sort::Sort;
 use orrery_model::protocol::version::Version;
 use web_sys::Element;
 
@@ -32,7 +33,7 @@ pub fn image(title: &str, release: Option<Version>, screen: &Screen) -> Result<S
         ((bounds.left() as i32, bounds.top() as i32), is_overlay, figure)
     });
     let mut placed: Vec<_> = placed.collect();
-    placed.sort_by_key(|((x, y), is_overlay, _)| (*y, *x, *is_overlay));
+    placed.order_by_key(|((x, y), is_overlay, _)| (*y, *x, *is_overlay));
     let left =
         placed.iter().map(|((x, _), ..)| *x).min().ok_or_else(|| t(keys::SHARE_NO_FIGURE))?;
     let top = placed[0].0.1;

@@ -1,5 +1,6 @@
 //! The command palette: finds commands, groups and brokers by name.
 
+use orrery_model::base::sort::Sort;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlDialogElement, HtmlInputElement};
 use yew::prelude::*;
@@ -143,7 +144,7 @@ fn matching_selections(query: &Query, document: &Document) -> Vec<Selection> {
 
 fn best<T>(items: impl Iterator<Item = T>, rank: impl Fn(&T) -> Option<usize>) -> Vec<T> {
     let mut ranked: Vec<_> = items.filter_map(|item| Some((rank(&item)?, item))).collect();
-    ranked.sort_by_key(|(rank, _)| *rank);
+    ranked.order_by_key(|(rank, _)| *rank);
     ranked.into_iter().take(RESULTS_MAX).map(|(_, item)| item).collect()
 }
 

@@ -9,6 +9,7 @@
 use std::cmp::Reverse;
 
 use js_sys::{Date, Math};
+use orrery_model::base::sort::Sort;
 use serde::{Deserialize, Serialize};
 use web_sys::Storage;
 
@@ -79,7 +80,7 @@ pub fn unique_id() -> String {
 pub fn all() -> Vec<Entry> {
     let slots = browser::local_storage().map(|storage| keys(&storage, SLOT_PREFIX));
     let mut entries: Vec<Entry> = slots.into_iter().flatten().filter_map(read).collect();
-    entries.sort_by_key(|entry| Reverse(entry.saved));
+    entries.order_by_key(|entry| Reverse(entry.saved));
     entries
 }
 
@@ -118,7 +119,7 @@ pub fn write(key: &DocumentKey, mut entry: Entry) -> bool {
     let is_replaced = |other: &Entry| other.is_copy_of(&entry) && own.contains(&other.slot);
     let originals = distinct_slots([&entry].into_iter().chain(&others));
     // The last is evicted first.
-    others.sort_by_cached_key(|other| {
+    others.order_by_cached_key(|other| {
         (is_replaced(other), !originals.contains(&other.slot), !other.has_draft(), other.unedited)
     });
     let is_loss = |other: &Entry| other.has_work() && originals.contains(&other.slot);

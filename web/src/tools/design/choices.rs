@@ -1,5 +1,6 @@
 //! The choices of a design: the proposed rules, the timers, and the rules that are known to be bad.
 
+use orrery_model::base::collect::Collect;
 use orrery_model::protocol::rules::Rule;
 use orrery_session::{Edit, TIMERS, TimedDesign};
 use yew::prelude::*;
@@ -134,7 +135,7 @@ fn rule_field(props: &ChoicesProps, rule: &'static Rule) -> Html {
 
 fn timer_field(props: &ChoicesProps, timer: &'static str, ms: u64) -> Html {
     let own = TimedDesign::default().get(timer);
-    let intervals = std::collections::BTreeSet::from_iter(INTERVALS_MS.into_iter().chain([ms]));
+    let intervals = INTERVALS_MS.into_iter().chain([ms]).into_set();
     let option = |ms: u64| {
         let key = match own == Some(ms.to_string()) {
             true => keys::DESIGN_OWN_INTERVAL,

@@ -1,5 +1,6 @@
 //! The sections of the form. One is open, and it decides which figure stands beside the form.
 
+use orrery_model::base::sort::Sort;
 use orrery_model::protocol::design::DesignRule;
 use orrery_model::protocol::rules::{PROPOSALS, RULES, Rule, Rules};
 use orrery_session::{TIMERS, TimedDesign};
@@ -59,7 +60,7 @@ impl Section {
         let (offsets, mut placement): (Vec<&Rule>, _) =
             PROPOSALS.iter().partition(is_about_offsets);
         // Groups leave a dead broker before they return to it.
-        placement.sort_by_key(|rule| DesignRule::of(rule.id) != Some(DesignRule::Fallback));
+        placement.order_by_key(|rule| DesignRule::of(rule.id) != Some(DesignRule::Fallback));
         match self {
             Self::Offsets => offsets,
             Self::Placement => placement,

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_analysis::ignore::Subject;
 use orrery_analysis::volume::{Problem, Severity};
+use orrery_model::base::collect::Collect;
 use yew::prelude::*;
 
 use super::accepted::{self, IgnoreList};
@@ -239,7 +240,7 @@ struct ResolvedProps {
 fn Resolved(ResolvedProps { before, now }: &ResolvedProps) -> Html {
     let is_problem = |finding: &&Problem| finding.kind.severity != Severity::Info;
     let remaining: BTreeSet<String> =
-        now.findings.iter().filter(is_problem).map(accepted::key).collect();
+        now.findings.iter().filter(is_problem).map(accepted::key).into_set();
     let resolved: Vec<&Problem> = before
         .findings
         .iter()

@@ -5,6 +5,7 @@ use orrery_input::copy::is_manifest;
 use orrery_input::detect::Format;
 use orrery_input::log::is_diagnosable;
 use orrery_input::policy::{DIAGNOSED_FILES_MAX, ROOT_DIR, is_at_top, is_partition_file};
+use orrery_model::base::sort::Sort;
 use orrery_model::kaas::file_names::is_secret;
 use wasm_bindgen::JsCast;
 use web_sys::File;
@@ -71,7 +72,7 @@ impl Selection {
                 selection.files.push(item);
             }
         }
-        selection.files.sort_by_cached_key(Item::path);
+        selection.files.order_by_cached_key(Item::path);
         Ok(selection)
     }
 

@@ -4,6 +4,7 @@ use std::cell::Cell;
 use std::collections::BTreeSet;
 
 use orrery_figure::Mark;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::{Message, grouped};
 use orrery_session::{Run, Scene, SceneGroup};
 use web_sys::HtmlElement;
@@ -65,7 +66,7 @@ impl Filter {
         Self {
             is_open: true,
             text: self.text.clone(),
-            criteria: &self.criteria ^ &BTreeSet::from([criterion]),
+            criteria: &self.criteria ^ &[criterion].into_set(),
         }
     }
 

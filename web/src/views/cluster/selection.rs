@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use orrery_model::base::sort::Sort;
 use orrery_scenario::Flavor;
 use orrery_session::{Edit, Scene};
 use yew::prelude::*;
@@ -70,7 +71,7 @@ impl SelectionChange {
             }
             Self::Toggle(id) => [current, &[id]].concat(),
         };
-        groups.sort();
+        groups.order();
         match groups.as_slice() {
             [id] => (Some(Selection::Group(id.clone())), Vec::new()),
             _ => (None, groups),

@@ -22,6 +22,7 @@ use serde::{Deserialize, Deserializer, forward_to_deserialize_any};
 
 use super::{Json, Kind, Member, Path, Pos};
 use crate::base::messages::Message;
+use crate::base::sort::Sort;
 
 /// What differs between input formats: error codes, integer syntax and constraints.
 pub struct Dialect {
@@ -230,7 +231,7 @@ impl<'a> Node<'a> {
     pub fn sort_issues(self) {
         let members = self.json.as_object().unwrap_or_default();
         let field = |issue: &Issue| members.partition_point(|member| member.at <= issue.at);
-        self.issues.borrow_mut().sort_by_key(field);
+        self.issues.borrow_mut().order_by_key(field);
     }
 
     /// Whether an issue was reported for this very value.

@@ -121,6 +121,7 @@ impl Batch {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::base::sort::Sort;
 
     #[test]
     fn batches_follow_each_other_and_fill_their_range() {
@@ -133,7 +134,7 @@ mod tests {
             lengths.push(batch.end - batch.start);
             at = batch.end;
         }
-        lengths.sort();
+        lengths.order();
         assert!((700..800).contains(&lengths[0]), "{lengths:?}");
         assert!((1_200..=1_300).contains(lengths.last().unwrap()), "{lengths:?}");
     }

@@ -8,6 +8,7 @@ use borsh::{BorshDeserialize, BorshSerialize};
 use super::Consumer;
 use crate::assignor::Partition;
 use crate::base::cast::u64_of;
+use crate::base::sort::Sort;
 use crate::base::time::Millis;
 
 /// A call of the listener that has not returned yet.
@@ -34,7 +35,7 @@ impl Consumer {
             }
             None => (now, now + duration),
         };
-        added.sort();
+        added.order();
         self.held.pause(now);
         self.listener = Some(ListenerCall { start, end, added });
     }

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use super::events::{EventContext, Trigger};
 use super::{Consumer, RETRY_BACKOFF_MS, RebalanceStep, interval};
 use crate::assignor::Partition;
+use crate::base::collect::Collect;
 use crate::base::re2::Pattern;
 use crate::base::time::Millis;
 use crate::client::{ClusterMetadata, DatedTopics, Topics, partitions_of, rules};
@@ -85,7 +86,7 @@ impl Consumer {
         if !self.held.set_topics(topics) {
             return;
         }
-        let mut named = BTreeSet::from_iter(self.subscription());
+        let mut named = self.subscription().into_set();
         named.extend(self.missing_topics.drain(..));
         let exists = |topic: &Arc<str>| topics.counts.contains_key(topic);
         if (named.iter()).any(|topic| self.topics.contains_key(topic) != exists(topic)) {
@@ -130,7 +131,7 @@ impl Consumer {
 
     pub(super) fn count<'t>(&self, topics: impl Iterator<Item = &'t Arc<str>>) -> Topics {
         let count = |topic: &Arc<str>| self.topics.get(topic).copied().unwrap_or_default();
-        topics.map(|topic| (topic.clone(), count(topic))).collect()
+        topics.map(|topic| (topic.clone(), count(topic))).into_map()
     }
 
     /// Refreshes topic metadata immediately if any of `topics` is unknown.
@@ -174,6 +175,6 @@ impl Consumer {
 
 /// Returns whether two subscriptions have the same topics, ignoring order.
 fn is_same_set(one: &[Arc<str>], other: &[Arc<str>]) -> bool {
-    let set = |topics: &[Arc<str>]| -> BTreeSet<Arc<str>> { topics.iter().cloned().collect() };
+    let set = |topics: &[Arc<str>]| -> BTreeSet<Arc<str>> { topics.iter().cloned().into_set() };
     set(one) == set(other)
 }

@@ -7,6 +7,7 @@
 
 use std::sync::Arc;
 
+use crate::base::collect::Collect;
 use crate::kaas::context::{GroupContext, HandlerContext};
 use crate::kaas::coordinator::Broker;
 use crate::kaas::group::{PendingRequest, State};
@@ -61,7 +62,7 @@ impl GroupContext<'_, '_> {
             State::CompletingRebalance | State::Stable => {}
         }
         if leads {
-            self.group.assignments = request.assignments.iter().cloned().collect();
+            self.group.assignments = request.assignments.iter().cloned().into_map();
             self.transition(State::Stable, rules::ASSIGN);
         }
         self.respond_with_assignment(member, to);

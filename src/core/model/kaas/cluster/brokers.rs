@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use super::Cluster;
 use crate::base::cast::u64_of;
+use crate::base::collect::Collect;
 use crate::base::error::ModelError;
 use crate::base::limits::{BROKERS_MAX, within};
 use crate::kaas::command::Config;
@@ -111,7 +112,7 @@ impl Cluster {
         let names: Vec<Arc<str>> = names.map(|group| Arc::from(group.as_str())).collect();
         let report_filter = match groups {
             None => ReportFilter::OmitAll,
-            Some(_) => ReportFilter::Omit(Arc::new(names.iter().cloned().collect())),
+            Some(_) => ReportFilter::Omit(Arc::new(names.iter().cloned().into_set())),
         };
         let what = EventKind::ReportsQuiet { groups: names };
         self.change(broker, move |b| b.set_report_filter(report_filter), what)?;

@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use super::Cluster;
+use crate::base::collect::Collect;
 use crate::kaas::context::HandlerContext;
 use crate::kaas::coordinator::Broker;
 use crate::kaas::files::Content;
@@ -56,7 +57,7 @@ impl Cluster {
         caches: Caches,
     ) -> BTreeSet<Arc<str>> {
         let losses = self.possible_losses(takeovers, committer, caches);
-        losses.into_keys().collect()
+        losses.into_keys().into_set()
     }
 
     /// The same groups, each with the way in which it loses the offset.
@@ -86,7 +87,7 @@ impl Cluster {
         committer: Committer,
     ) -> BTreeSet<Arc<str>> {
         let losses = self.try_early_commits(takeovers.iter(), committer, Past::SecondWriter);
-        losses.into_keys().collect()
+        losses.into_keys().into_set()
     }
 
     /// Whether a broker has cached the offsets of a group that it does not coordinate.
@@ -108,7 +109,7 @@ impl Cluster {
     /// What a write of the broker's cache does to the group's real partitions. `None` if it has cached none of them.
     fn loss_from_cache(&self, group: &str, broker: &str) -> Option<Loss> {
         let cached = self.brokers.get(broker)?.offsets.offsets(group);
-        let cached = BTreeSet::from_iter(cached.iter().map(|at| key_of(&at.topic, at.partition)));
+        let cached = cached.iter().map(|at| key_of(&at.topic, at.partition)).into_set();
         if cached.is_empty() {
             return None;
         }
@@ -154,7 +155,7 @@ impl Cluster {
             let loss = self.loss_from_cache(group, id).unwrap_or(tried);
             Some((group.clone(), loss))
         });
-        losing.collect()
+        losing.into_map()
     }
 }
 
@@ -216,5 +217,5 @@ impl Trial<'_> {
 
 fn offsets_of(partitions: &[&str], offset: i64) -> Offsets {
     let offsets = partitions.iter().map(|key| ((*key).to_owned(), offset));
-    Offsets { offsets: offsets.collect(), ..Offsets::default() }
+    Offsets { offsets: offsets.into_map(), ..Offsets::default() }
 }

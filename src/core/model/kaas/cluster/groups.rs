@@ -4,7 +4,9 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use super::{ASSIGNMENT, Cluster};
+use crate::base::collect::Collect;
 use crate::base::error::ModelError;
+use crate::base::sort::Sort;
 use crate::kaas::assignment::{Assignment, GroupEntry};
 use crate::kaas::files::Content;
 use crate::protocol::event::{Cause, EventKind, RejectionReason};
@@ -71,7 +73,7 @@ impl Cluster {
         let broker = broker.map(|id| self.require_broker(id)).transpose()?;
         let view = self.reference().ok_or(ModelError::NoAssignment)?;
         let mut file = self.raised(Assignment::clone(view.assignment()));
-        let changed: BTreeSet<&str> = groups.iter().map(String::as_str).collect();
+        let changed: BTreeSet<&str> = groups.iter().map(String::as_str).into_set();
         let entries = &mut file.consumer_groups;
         entries.retain(|entry| !changed.contains(&*entry.group_id));
         entries.extend(changed.into_iter().filter_map(|group| {
@@ -82,7 +84,7 @@ impl Cluster {
                 extra: Vec::new(),
             })
         }));
-        entries.sort_by(|one, other| one.group_id.cmp(&other.group_id));
+        entries.order_by(|one, other| one.group_id.cmp(&other.group_id));
         self.put(ASSIGNMENT, Content::Assignment(Arc::new(file)), &Cause::Command);
         self.reload_controller();
         Ok(())

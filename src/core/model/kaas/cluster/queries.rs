@@ -6,6 +6,7 @@ use std::sync::Arc;
 use serde::Serialize;
 
 use super::Cluster;
+use crate::base::collect::Collect;
 use crate::kaas::coordinator::LogLine;
 use crate::kaas::ownership::{Ownership, Tier, View};
 
@@ -93,7 +94,7 @@ impl Cluster {
     /// does.
     #[must_use]
     pub fn listed_union(&self) -> Vec<Arc<str>> {
-        let ids: BTreeSet<Arc<str>> = self.live().iter().flat_map(|id| self.list(id)).collect();
+        let ids: BTreeSet<Arc<str>> = self.live().iter().flat_map(|id| self.list(id)).into_set();
         ids.into_iter().collect()
     }
 

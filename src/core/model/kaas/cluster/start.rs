@@ -6,6 +6,7 @@ use std::sync::{Arc, OnceLock};
 use super::control::{Controller, Lease};
 use super::{Cluster, topics_of};
 use crate::base::cast::u64_of;
+use crate::base::collect::Collect;
 use crate::base::error::ModelError;
 use crate::base::limits::{BROKERS_MAX, within};
 use crate::base::time::WallTime;
@@ -137,7 +138,7 @@ fn start_ids(setup: &Setup, file: Option<&Assignment>) -> Result<Vec<String>, Mo
         _ if !setup.brokers.is_empty() => setup.brokers.clone(),
         // A broker listed twice is still one process.
         Some(file) if !file.brokers.is_empty() => {
-            let ids: BTreeSet<&str> = file.brokers.iter().map(|row| row.id.as_str()).collect();
+            let ids: BTreeSet<&str> = file.brokers.iter().map(|row| row.id.as_str()).into_set();
             ids.into_iter().map(ToOwned::to_owned).collect()
         }
         _ => DEFAULT_BROKERS.map(ToOwned::to_owned).to_vec(),
@@ -167,7 +168,7 @@ fn start_time(setup: &Setup, file: Option<&Assignment>) -> Result<WallTime, Mode
 
 fn start_topics(setup: &Setup, file: Option<&Assignment>) -> BTreeMap<Arc<str>, u32> {
     if let Some(topics) = &setup.topics {
-        return topics.iter().map(|(name, count)| (Arc::from(name.as_str()), *count)).collect();
+        return topics.iter().map(|(name, count)| (Arc::from(name.as_str()), *count)).into_map();
     }
     let rows = file.map(|file| file.partitions.as_slice()).unwrap_or_default();
     let rows = rows.iter().filter_map(|row| {
@@ -177,5 +178,5 @@ fn start_topics(setup: &Setup, file: Option<&Assignment>) -> BTreeMap<Arc<str>, 
     topics_of(rows)
         .into_iter()
         .map(|(topic, count)| (Arc::from(topic), u32::try_from(count).unwrap_or(u32::MAX)))
-        .collect()
+        .into_map()
 }

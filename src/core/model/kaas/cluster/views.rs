@@ -7,6 +7,7 @@ use serde::Serialize;
 
 use super::Cluster;
 use crate::base::cast::u32_of;
+use crate::base::collect::Collect;
 use crate::kaas::assignment::Health;
 use crate::kaas::group::Group;
 use crate::kaas::ownership::{Tier, View};
@@ -257,7 +258,7 @@ impl Cluster {
                 }
             }
         }
-        let rows: BTreeSet<Arc<str>> = order.iter().map(|(id, _)| id.clone()).collect();
+        let rows: BTreeSet<Arc<str>> = order.iter().map(|(id, _)| id.clone()).into_set();
         order.extend(
             self.brokers.keys().filter(|id| !rows.contains(*id)).map(|id| (id.clone(), None)),
         );

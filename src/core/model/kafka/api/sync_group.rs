@@ -10,6 +10,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::respond_unknown_group;
+use crate::base::collect::Collect;
 use crate::kafka::context::{GroupContext, HandlerContext};
 use crate::kafka::replication::{Deferred, WriteResult};
 use crate::kafka::rules;
@@ -99,7 +100,7 @@ impl GroupContext<'_, '_> {
 
     /// Stores the leader's assignments.
     fn assign(&mut self, request: &SyncGroup) {
-        let assignments: BTreeMap<_, _> = request.assignments.iter().cloned().collect();
+        let assignments: BTreeMap<_, _> = request.assignments.iter().cloned().into_map();
         let generation = self.group.generation;
         self.store.put_group(self.group, assignments.clone());
         if self.store.has_uncommitted() {

@@ -2,7 +2,6 @@
 //!
 //! Each member rebalances alone and as a follower. Its generation is its member epoch.
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use super::classic_assignment::encode_assignment;
@@ -12,6 +11,7 @@ use super::member::{ClassicMetadata, Member, MemberMetadata, Partition};
 use super::resident::ConsumerContext;
 use super::timers::Timeout;
 use super::update::Update;
+use crate::base::collect::Collect;
 use crate::kafka::api::MEMBER_ID_REQUIRED_SINCE;
 use crate::kafka::config::MigrationPolicy;
 use crate::kafka::context::HandlerContext;
@@ -80,7 +80,7 @@ impl Shard {
         let update =
             Update { sender, metadata, listed_topics: &listed_topics, owned: Some(&owned) };
         let replaced = group.members.with_instance(instance).filter(|old| !old.is_classic());
-        let replaced = BTreeSet::from_iter(replaced.map(|old| old.id.clone()));
+        let replaced = replaced.map(|old| old.id.clone()).into_set();
         let result = if !replaced.is_empty()
             && group.downgrades_without(&replaced, 1, context.env.config)
         {
@@ -221,7 +221,7 @@ impl From<&Subscription> for MemberMetadata {
         let topics = subscription.topics.iter().map(|name| name.as_str().into());
         Self {
             rack: subscription.rack_id.as_deref().map(Arc::from),
-            topics: Arc::new(topics.collect()),
+            topics: Arc::new(topics.into_set()),
             ..Self::default()
         }
     }

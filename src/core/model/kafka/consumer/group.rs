@@ -9,6 +9,7 @@ use borsh::{BorshDeserialize, BorshSerialize};
 
 use super::member::{CurrentAssignment, Member, MemberMetadata, TopicNames};
 use super::members::Members;
+use crate::base::collect::Collect;
 use crate::base::re2::Pattern;
 use crate::base::time::Millis;
 use crate::kafka::config::{Config, ServerAssignor};
@@ -124,14 +125,14 @@ impl ConsumerGroup {
     pub(super) fn subscription_of<'m>(&self, member: &'m MemberMetadata) -> Cow<'m, TopicNames> {
         let regex = member.regex.as_ref();
         match regex.and_then(|regex| self.resolved.get(regex)) {
-            Some(matched) => Cow::Owned(member.topics.union(matched).cloned().collect()),
+            Some(matched) => Cow::Owned(member.topics.union(matched).cloned().into_set()),
             None => Cow::Borrowed(&*member.topics),
         }
     }
 
     /// Returns the subscribed topics that exist, with their partition counts.
     pub(super) fn topics_in(&self, metadata: &TopicMetadata) -> Vec<(TopicId, u32)> {
-        let names: BTreeSet<_> = self.subscribed_names().collect();
+        let names: BTreeSet<_> = self.subscribed_names().into_set();
         names
             .into_iter()
             .filter_map(|name| Some((metadata.id(name)?, *metadata.counts.get(name)?)))

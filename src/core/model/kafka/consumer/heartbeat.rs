@@ -11,6 +11,7 @@ use super::member::{Member, MemberMetadata, by_topic};
 use super::resident::ConsumerContext;
 use super::timers::Timeout;
 use super::update::Update;
+use crate::base::collect::Collect;
 use crate::kafka::config::Config;
 use crate::kafka::context::HandlerContext;
 use crate::kafka::rules;
@@ -201,7 +202,7 @@ fn merge(
         client_id: client_id.clone(),
         rebalance_timeout_ms: body.rebalance_timeout_ms.unwrap_or(old.rebalance_timeout_ms),
         topics: match &body.subscribed_topic_names {
-            Some(names) => Arc::new(names.iter().cloned().collect()),
+            Some(names) => Arc::new(names.iter().cloned().into_set()),
             None => old.topics.clone(),
         },
         regex: latest(&body.subscribed_topic_regex, &old.regex).filter(|regex| !regex.is_empty()),

@@ -7,6 +7,7 @@ use borsh::{BorshDeserialize, BorshSerialize};
 use fnv::FnvBuildHasher;
 use indexmap::IndexSet;
 
+use crate::base::collect::Collect;
 use crate::kafka::config::ServerAssignor;
 use crate::kafka::topics::TopicMetadata;
 use crate::protocol::api::Protocol;
@@ -107,7 +108,7 @@ impl TopicMetadata {
     ) -> TopicPartitions {
         partitions
             .into_iter()
-            .filter_map(|(name, indexes)| Some((self.id(&name)?, BTreeSet::from_iter(indexes))))
-            .collect()
+            .filter_map(|(name, indexes)| Some((self.id(&name)?, indexes.into_set())))
+            .into_map()
     }
 }

@@ -9,7 +9,9 @@ use fnv::FnvBuildHasher;
 use indexmap::IndexMap;
 
 use super::member::{CurrentAssignment, Member, Partition, Target};
+use crate::base::collect::Collect;
 use crate::base::hash::java_hash_code;
+use crate::base::sort::Sort;
 use crate::kafka::config::ServerAssignor;
 
 /// The members by id. Only its own methods change the indexes.
@@ -49,7 +51,7 @@ impl Members {
     /// Iterates in insertion order.
     pub(super) fn iter(&self) -> impl DoubleEndedIterator<Item = &Member> {
         let mut slots = Vec::from_iter(self.by_id.values());
-        slots.sort_by_key(|slot| slot.rank);
+        slots.order_by_key(|slot| slot.rank);
         slots.into_iter().map(|slot| &slot.member)
     }
 
@@ -113,7 +115,7 @@ impl Members {
     /// leader after a downgrade.
     pub(super) fn table_order(&self) -> Vec<Arc<str>> {
         let mut ids: Vec<_> = self.iter().rev().map(|member| member.id.clone()).collect();
-        ids.sort_by_cached_key(|id| {
+        ids.order_by_cached_key(|id| {
             let hash = i64::from(java_hash_code(id)).cast_unsigned();
             hash.wrapping_mul(0x9e37_79b9_7f4a_7c15) >> (63 - self.table_doublings)
         });
@@ -122,7 +124,7 @@ impl Members {
 
     /// Changes the insertion order to `order`, followed by all other members.
     pub(super) fn reorder(&mut self, order: &[Arc<str>]) {
-        let ranks: BTreeMap<_, _> = order.iter().zip(0..).collect();
+        let ranks: BTreeMap<_, _> = order.iter().zip(0..).into_map();
         for (id, slot) in &mut self.by_id {
             slot.rank = ranks.get(id).copied().unwrap_or(order.len() + slot.rank);
         }

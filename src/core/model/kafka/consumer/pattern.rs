@@ -7,6 +7,7 @@ use std::sync::Arc;
 use super::member::TopicNames;
 use super::resident::ConsumerContext;
 use super::update::Update;
+use crate::base::collect::Collect;
 use crate::base::re2;
 use crate::base::time::Millis;
 use crate::kafka::rules;
@@ -73,7 +74,7 @@ impl ConsumerContext<'_, '_> {
         let regex = self.group.compiled.get(regex);
         let matches = |name: &&Arc<str>| regex.is_some_and(|regex| regex.is_match(name));
         let names = self.context.env.topics.counts.keys();
-        names.filter(matches).cloned().collect()
+        names.filter(matches).cloned().into_set()
     }
 }
 

@@ -2,14 +2,16 @@
 //!
 //! Source: Apache Kafka 4.4.0, GroupMetadataManager.java, TargetAssignmentBuilder.java.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::member::{Member, Target};
 use super::resident::ConsumerContext;
 use super::update::Update;
 use crate::assignor::{self, Assignor, StoredState, SubscriptionType};
+use crate::base::collect::Collect;
 use crate::base::limits::PARTITIONS_MAX;
+use crate::base::sort::Sort;
 use crate::kafka::config::ServerAssignor;
 use crate::kafka::rules;
 use crate::protocol::api::ErrorCode;
@@ -99,7 +101,7 @@ impl ConsumerContext<'_, '_> {
         });
         let members = order.iter().filter_map(|id| self.group.members.get(id));
         assignor::Group {
-            topics: topics.collect(),
+            topics: topics.into_map(),
             members: members.map(|member| self.assignor_member(member)).collect(),
             ..assignor::Group::default()
         }
@@ -108,7 +110,7 @@ impl ConsumerContext<'_, '_> {
     fn target_topic_counts(&self, order: &[Arc<str>]) -> Vec<usize> {
         let members = order.iter().filter_map(|id| self.group.members.get(id));
         members
-            .map(|member| BTreeSet::from_iter(member.target.iter().map(|(topic, _)| topic)).len())
+            .map(|member| member.target.iter().map(|(topic, _)| topic).into_set().len())
             .collect()
     }
 
@@ -136,7 +138,7 @@ fn restore_request_order(input: &mut assignor::Group, update: &Update<'_>) {
     let id = &update.sender.member.id;
     if let Some(sender) = input.members.iter_mut().find(|member| member.id == *id) {
         let listed = update.listed_topics.iter().enumerate().rev();
-        let positions: BTreeMap<&str, usize> = listed.map(|(at, name)| (&**name, at)).collect();
-        sender.topics.sort_by_cached_key(|name| positions.get(&**name).copied());
+        let positions: BTreeMap<&str, usize> = listed.map(|(at, name)| (&**name, at)).into_map();
+        sender.topics.order_by_cached_key(|name| positions.get(&**name).copied());
     }
 }

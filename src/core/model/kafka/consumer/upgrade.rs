@@ -8,6 +8,7 @@ use super::member::{ClassicMetadata, CurrentAssignment, Member, MemberMetadata};
 use super::resident::{ConsumerContext, Freshness};
 use super::timers::Timeout;
 use crate::assignor::java;
+use crate::base::collect::Collect;
 use crate::base::hash::java_hash_code;
 use crate::kafka::context::{GroupContext, HandlerContext};
 use crate::kafka::group::{self as classic, Group};
@@ -153,7 +154,7 @@ fn convert_member(
         current: Arc::new(CurrentAssignment {
             epoch,
             previous_epoch: epoch,
-            assigned: target.iter().map(|partition| (partition.clone(), epoch)).collect(),
+            assigned: target.iter().map(|partition| (partition.clone(), epoch)).into_map(),
             ..CurrentAssignment::default()
         }),
         target: Arc::new(target),

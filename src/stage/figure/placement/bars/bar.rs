@@ -1,12 +1,14 @@
 //! Which groups share a bar, and what each stretch of it says.
 
 use std::cmp::Reverse;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::ops::Range;
 
 use orrery_model::base::cast::u64_of;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::shown;
+use orrery_model::base::sort::Sort;
 use orrery_model::base::time::Millis;
 use orrery_session::{GroupHistory, GroupLanes, Interruption, SoleAction, told_time};
 
@@ -42,13 +44,13 @@ pub(super) fn of(track: &Track, action: &SoleAction, most: usize) -> Vec<Bar> {
     let histories = action.histories(&track.placement).into_iter();
     let mut bars =
         Vec::from_iter(histories.map(|(history, groups)| Bar { history, groups, is_worst: false }));
-    bars.sort_by_key(Bar::rank);
+    bars.order_by_key(Bar::rank);
     if bars.len() <= most {
         return bars;
     }
     let mut alike = BTreeMap::<_, Bar>::new();
     for bar in bars {
-        let kinds = BTreeSet::from_iter(bar.history.interruptions.iter().map(|time| time.kind));
+        let kinds = bar.history.interruptions.iter().map(|time| time.kind).into_set();
         let key = (
             bar.history.moved_at.is_some(),
             kinds,
@@ -63,7 +65,7 @@ pub(super) fn of(track: &Track, action: &SoleAction, most: usize) -> Vec<Bar> {
         }
     }
     let mut bars = Vec::from_iter(alike.into_values());
-    bars.sort_by_key(Bar::rank);
+    bars.order_by_key(Bar::rank);
     bars
 }
 
@@ -141,7 +143,7 @@ impl Bar {
     fn working(&self, track: &Track, time: Range<Millis>) -> impl Iterator<Item = Stretch> {
         let moved_at = self.history.moved_at.unwrap_or(Millis::MAX).min(time.end).max(time.start);
         let naming = |key: Key, lane: fn(&GroupLanes) -> usize| {
-            let lanes = BTreeSet::from_iter(self.groups.iter().map(lane));
+            let lanes = self.groups.iter().map(lane).into_set();
             let only = lanes.first().filter(|_| lanes.len() == 1)?;
             Some(
                 Message::new(key)

@@ -4,6 +4,7 @@ mod bar;
 
 use std::collections::BTreeSet;
 
+use orrery_model::base::collect::Collect;
 use orrery_model::base::time::Millis;
 use orrery_session::{Interruption, told_time};
 
@@ -155,7 +156,7 @@ fn instants<'b>(bars: impl Iterator<Item = &'b Bar>) -> BTreeSet<Millis> {
         let edges = bar.history.interruptions.iter().flat_map(|time| [Some(time.start), time.end]);
         edges.chain([bar.history.moved_at])
     });
-    times.flatten().collect()
+    times.flatten().into_set()
 }
 
 /// Draws the bars of one run from `top` down, and adds their area to `plots`.
@@ -279,5 +280,5 @@ fn legend<'s>(
             paint(State::Interrupted(kind), shape)
         })
     };
-    BTreeSet::from_iter(unnamed).into_iter().map(entry).collect()
+    unnamed.into_set().into_iter().map(entry).collect()
 }

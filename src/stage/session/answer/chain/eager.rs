@@ -1,9 +1,9 @@
 //! What members with an eager assignor give up before they rejoin.
 
-use std::collections::BTreeSet;
 use std::ops::Range;
 
 use orrery_model::assignor::Assignor;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::time::Millis;
 use orrery_model::protocol::event::{Cause, Event, EventKind as Kind, PartitionOffset};
 
@@ -50,10 +50,10 @@ impl<'r> Chain<'r> {
     ) -> Option<EagerRebalance> {
         let all = self.revocations.iter();
         let all = all.filter(|own| (time.start..=time.end).contains(&own.time.start));
-        let members = BTreeSet::from_iter(all.clone().map(|own| own.consumer));
+        let members = all.clone().map(|own| own.consumer).into_set();
         let partitions = all.clone().flat_map(|own| own.partitions);
-        let partitions = BTreeSet::from_iter(partitions.map(|own| (&own.topic, own.partition)));
-        let topics = BTreeSet::from_iter(partitions.iter().map(|(topic, _)| *topic));
+        let partitions = partitions.map(|own| (&own.topic, own.partition)).into_set();
+        let topics = partitions.iter().map(|(topic, _)| *topic).into_set();
         Some(EagerRebalance {
             assignor: all.clone().next()?.assignor,
             members: members.len(),

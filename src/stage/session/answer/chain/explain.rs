@@ -1,11 +1,11 @@
 //! Picks the fault and the wait that explain a harm.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::Arc;
 
 use orrery_measure::ownership::disruption::Rewind;
-use orrery_model::base::collect::grouped;
+use orrery_model::base::collect::{Collect, grouped};
 use orrery_model::base::time::Millis;
 use orrery_model::client::{GroupProtocol, OffsetReset};
 use orrery_model::protocol::event::{Event, EventKind as Kind};
@@ -32,8 +32,7 @@ impl<'r> Chain<'r> {
         if let Some(failure) = self.explain_last_failure(pause, is_open) {
             return Ok(failure);
         }
-        let mut root_causes =
-            BTreeSet::from_iter(self.faults_outside_group(pause.start, pause.end));
+        let mut root_causes = self.faults_outside_group(pause.start, pause.end).into_set();
         let is_undisturbed = self.first_change.is_some_and(|at| pause.end < at)
             && self.first_expiry.is_none_or(|at| pause.end < at);
         if is_undisturbed && root_causes.is_empty() && !is_open {
@@ -90,7 +89,7 @@ impl<'r> Chain<'r> {
         let timers = own
             .map(|((wait, _), _)| *wait)
             .filter(|own| matches!(own, Wait::PollTimeout(_) | Wait::Session { .. }));
-        match Vec::from_iter(BTreeSet::from_iter(timers))[..] {
+        match Vec::from_iter(timers.into_set())[..] {
             [poll @ Wait::PollTimeout(poll_ms), session @ Wait::Session { is_classic, ms }]
                 if [poll, session].contains(&wait) =>
             {

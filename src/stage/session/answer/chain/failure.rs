@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 
+use orrery_model::base::sort::Sort;
 use orrery_model::base::time::Millis;
 use orrery_model::client::{GroupProtocol, OffsetReset, Settings};
 use orrery_model::kafka::config::MigrationPolicy;
@@ -117,7 +118,7 @@ impl<'r> Chain<'r> {
     /// The consumer of each member and its settings, in the order in which they joined.
     fn by_seniority(&self) -> impl Iterator<Item = (&'r str, &'r Settings)> {
         let mut members = Vec::from_iter(self.members.values().copied());
-        members.sort_by_key(|(id, joined)| (*joined, *id));
+        members.order_by_key(|(id, joined)| (*joined, *id));
         (members.into_iter()).filter_map(|(id, joined)| Some((id, self.settings(id, joined)?)))
     }
 }

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
 use orrery_model::base::cast::usize_of;
+use orrery_model::base::sort::Sort;
 use orrery_model::base::time::Millis;
 use orrery_model::protocol::api::{ApiKey, ErrorCode};
 use orrery_model::protocol::event::{Cause, Event, EventKind};
@@ -161,7 +162,7 @@ impl<'s> Builder<'s> {
                 builder.traffic.routine.push((sent.arrives_at, sent.api, sent.group.clone()));
             }
         }
-        builder.traffic.routine.sort_by_key(|(at, ..)| *at);
+        builder.traffic.routine.order_by_key(|(at, ..)| *at);
         builder
     }
 

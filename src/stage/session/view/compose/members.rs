@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use orrery_model::base::sort::Sort;
 use orrery_model::protocol::api::consumer_group::{DescribedConsumer, GroupType, TopicPartitions};
 use orrery_model::protocol::api::{ErrorCode, Response};
 use orrery_scenario::Request;
@@ -81,7 +82,7 @@ impl Composer {
                     .then(|| kept_partitions(described));
             }
         }
-        members.sort_by_key(|member| !member.is_present);
+        members.order_by_key(|member| !member.is_present);
         members
     }
 

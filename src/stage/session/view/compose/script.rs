@@ -2,6 +2,7 @@
 
 use orrery_model::base::json::Json;
 use orrery_model::base::messages::Message;
+use orrery_model::base::sort::Sort;
 use orrery_model::base::time::Millis;
 use orrery_model::protocol::api::consumer_group::LEAVE_EPOCH;
 use orrery_scenario::with_at;
@@ -74,7 +75,7 @@ impl Writer<'_> {
         self.settle()?;
         let mut joined = self.members();
         joined.retain(is_scripted);
-        joined.sort_by_key(|member| !member.is_leader);
+        joined.order_by_key(|member| !member.is_leader);
         joined.iter().try_for_each(|member| self.send("SyncGroup", Some(&member.id)))
     }
 

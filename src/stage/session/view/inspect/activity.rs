@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Message;
 use orrery_model::client::{Consumer, Pause, State};
 use orrery_model::protocol::group::ResidentGroup;
@@ -66,7 +67,7 @@ impl<'s> CoordinatorView<'s> {
         let members = group.iter().flat_map(|group| group.members());
         Self {
             broker: live_coordinator(system, id),
-            members: members.map(|member| member.id.clone()).collect(),
+            members: members.map(|member| member.id.clone()).into_set(),
             expecting: std::cell::OnceCell::new(),
             group,
         }
@@ -103,7 +104,7 @@ impl<'s> CoordinatorView<'s> {
             let described = self.group.as_ref().and_then(|group| group.consumer_group());
             let members = described.into_iter().flat_map(|group| group.members);
             let expecting = members.filter(|member| !member.target_assignment.is_empty());
-            expecting.map(|member| member.member_id).collect()
+            expecting.map(|member| member.member_id).into_set()
         });
         expecting.contains(consumer.member_id())
     }

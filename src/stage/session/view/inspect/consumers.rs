@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use orrery_model::base::names::natural_key;
+use orrery_model::base::sort::Sort;
 use orrery_model::client::{Consumer, MemberState, Pause, Settings, State, TrafficFilter};
 use orrery_model::protocol::api::ErrorCode;
 use orrery_model::sim::Simulation;
@@ -70,7 +71,7 @@ pub fn consumers(simulation: &Simulation, group: &str) -> Vec<ConsumerDetail> {
         }
     };
     let mut details: Vec<_> = of_group(simulation, group).map(detail).collect();
-    details.sort_by_cached_key(|detail| natural_key(&detail.id));
+    details.order_by_cached_key(|detail| natural_key(&detail.id));
     details
 }
 

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use indexmap::IndexSet;
+use orrery_model::base::collect::Collect;
 use orrery_model::protocol::group::Member;
 use orrery_model::sim::System;
 
@@ -22,5 +23,5 @@ pub fn protocol_support<'g>(members: &[Member<'g>]) -> Vec<(&'g str, usize)> {
 pub fn client_ids(system: &System, group: &str) -> Option<BTreeMap<Arc<str>, Arc<str>>> {
     let group = system.cluster().resident_group(group)?;
     let members = group.members().into_iter();
-    Some(members.map(|member| (member.id.clone(), member.client_id.clone())).collect())
+    Some(members.map(|member| (member.id.clone(), member.client_id.clone())).into_map())
 }

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use orrery_model::assignor::{Assignor, Group, Member, Report, Row, Topic, Why};
+use orrery_model::base::collect::Collect;
 use orrery_model::client::Topics;
 use orrery_model::protocol::consumer_protocol::Subscription;
 use orrery_model::protocol::group::ResidentGroup;
@@ -85,10 +86,10 @@ fn computed(topics: &Topics, group: &dyn ResidentGroup) -> BTreeMap<(Arc<str>, i
         topics: topics
             .iter()
             .map(|(topic, partitions)| (topic.clone(), Topic::of(*partitions)))
-            .collect(),
+            .into_map(),
         members: members.collect(),
         generation_seen: None,
     };
     let rows = Report::of(assignor, &known).partitions.into_iter();
-    rows.map(|row| ((row.topic.clone(), row.partition), row)).collect()
+    rows.map(|row| ((row.topic.clone(), row.partition), row)).into_map()
 }

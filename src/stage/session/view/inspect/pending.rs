@@ -3,6 +3,8 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use orrery_model::base::collect::Collect;
+use orrery_model::base::sort::Sort;
 use orrery_model::kaas::cluster::PendingLoad;
 use orrery_model::protocol::Timer;
 use orrery_model::protocol::handler::Deadline;
@@ -61,7 +63,7 @@ pub fn pending_for_cluster(system: &System, group: Option<&str>) -> Vec<Pending>
     });
     let reloads = reloads(system).map(Pending::Reload);
     let mut pending: Vec<_> = reloads.chain(timers.map(Pending::Timer)).collect();
-    pending.sort_by_key(Pending::at);
+    pending.order_by_key(Pending::at);
     pending
 }
 
@@ -72,7 +74,7 @@ pub fn session_ends(system: &System, group: &str) -> BTreeMap<Arc<str>, u64> {
     timers
         .filter(|timer| timer.what == Timer::Session)
         .filter_map(|timer| Some((timer.member?, timer.at)))
-        .collect()
+        .into_map()
 }
 
 fn reloads(system: &System) -> impl Iterator<Item = PendingLoad> {
@@ -86,6 +88,6 @@ fn by_time(
 ) -> Vec<Pending> {
     let mut pending: Vec<Pending> =
         timers.map(Pending::Timer).chain(reloads.map(Pending::Reload)).collect();
-    pending.sort_by_key(|item| item.at().unwrap_or(u64::MAX));
+    pending.order_by_key(|item| item.at().unwrap_or(u64::MAX));
     pending
 }

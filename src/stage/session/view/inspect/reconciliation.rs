@@ -3,6 +3,7 @@
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::natural_key;
+use orrery_model::base::sort::Sort;
 use orrery_model::protocol::api::consumer_group::{
     DescribedConsumer, DescribedConsumerGroup, GroupType, ReconciliationState, STATIC_LEAVE_EPOCH,
 };
@@ -81,7 +82,7 @@ pub(super) fn waiting_for(group: &DescribedConsumerGroup) -> Message {
     };
     let members = group.members.iter().filter(|member| Some(progress(member)) == slowest);
     let mut names: Vec<_> = members.map(|member| &*member.client_id).collect();
-    names.sort_by_cached_key(|id| natural_key(id));
+    names.order_by_cached_key(|id| natural_key(id));
     Message::new(key)
         .with("epoch", group.group_epoch.to_string())
         .with("count", u64_of(names.len()))

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use orrery_model::base::collect::Collect;
 use orrery_model::base::time::Millis;
 use orrery_model::protocol::event::EventKind;
 use orrery_model::sim::Simulation;
@@ -68,7 +69,7 @@ fn routing_changes(playback: &Playback) -> BTreeMap<u32, Millis> {
     let elections = positioned_events(playback).filter_map(|(position, event)| {
         matches!(event.what, EventKind::OffsetsLeaderChanged { .. }).then_some((position, event.at))
     });
-    loads.chain(elections).collect()
+    loads.chain(elections).into_map()
 }
 
 /// The groups in `state`, and those that existed only in a killed broker's memory.

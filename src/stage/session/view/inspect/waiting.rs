@@ -6,6 +6,7 @@ use orrery_model::base::cast::u64_of;
 use orrery_model::base::duration::seconds_left;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::natural_key;
+use orrery_model::base::sort::Sort;
 use orrery_model::base::time::Millis;
 use orrery_model::client::{Pause, State};
 use orrery_model::protocol::Timer;
@@ -80,7 +81,7 @@ impl Query<'_> {
             .filter(|member| member.pending_request != Some(ApiKey::JoinGroup))
             .map(|member| &**member.client_id)
             .collect();
-        missing.sort_by_cached_key(|id| natural_key(id));
+        missing.order_by_cached_key(|id| natural_key(id));
         let timers = self.simulation.cluster().group_timers(self.group);
         match timers.iter().find(|timer| timer.what.ends_join_phase()) {
             None => Message::new(keys::INSPECT_WAIT_NO_DEADLINE),

@@ -1,9 +1,8 @@
 //! Finds the groups that have begun to consume further partitions of a topic, perhaps after a skip, and those that have not.
 
-use std::collections::BTreeSet;
-
 use orrery_input::tables::Tables;
 use orrery_input::volume::Volume;
+use orrery_model::base::collect::Collect;
 
 use crate::detectors::changes::maybe_skipped;
 use crate::ignore::Ignore;
@@ -31,9 +30,8 @@ pub fn unread_in_tables([before, after]: [&Tables; 2]) -> Option<Problem> {
     let groups = after.groups.iter().filter(|(_, group)| {
         grown.iter().any(|(topic, added)| {
             let places = group.offsets.iter().filter_map(|row| row.partition.as_ref());
-            let own = BTreeSet::from_iter(
-                places.filter(|(name, _)| **name == ***topic).map(|(_, index)| *index),
-            );
+            let own =
+                places.filter(|(name, _)| **name == ***topic).map(|(_, index)| *index).into_set();
             !own.is_empty() && added.clone().any(|index| !own.contains(&index))
         })
     });
@@ -47,15 +45,14 @@ pub fn unread_in_volumes(
 ) -> Option<Problem> {
     let [old, new] = volumes.map(|volume| {
         let rows = volume.accepted().into_iter().flat_map(|assignment| &assignment.partitions);
-        BTreeSet::from_iter(rows.map(|row| (row.topic.as_str(), row.partition)))
+        rows.map(|row| (row.topic.as_str(), row.partition)).into_set()
     });
     let added = Vec::from_iter(new.difference(&old).filter(|(topic, _)| old.contains(&(topic, 0))));
     let files = after.groups.iter().filter(|_| !added.is_empty());
     unread(files.filter_map(|file| {
-        let own = BTreeSet::from_iter(
-            file.content.loaded()?.offsets.iter().filter_map(|entry| entry.place()),
-        );
-        let topics = BTreeSet::from_iter(own.iter().map(|(topic, _)| topic));
+        let own =
+            file.content.loaded()?.offsets.iter().filter_map(|entry| entry.place()).into_set();
+        let topics = own.iter().map(|(topic, _)| topic).into_set();
         (before.file_of(&file.group_id).is_some()
             && added.iter().any(|place| topics.contains(&place.0) && !own.contains(place))
             && !ignore.covers_group(&file.group_id))
@@ -89,8 +86,8 @@ fn has_more<T: Ord, P: Ord>(
     old: impl Iterator<Item = (T, P)>,
     mut new: impl Iterator<Item = (T, P)>,
 ) -> bool {
-    let old = BTreeSet::from_iter(old);
-    let topics = BTreeSet::from_iter(old.iter().map(|(topic, _)| topic));
+    let old = old.into_set();
+    let topics = old.iter().map(|(topic, _)| topic).into_set();
     new.any(|partition| topics.contains(&partition.0) && !old.contains(&partition))
 }
 

@@ -1,10 +1,9 @@
 //! Finds the brokers that have not come back after a step.
 
-use std::collections::BTreeSet;
-
 use orrery_input::copy::Extras;
 use orrery_input::tables::Tables;
 use orrery_measure::answer::Step;
+use orrery_model::base::collect::Collect;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::ownership::View;
 
@@ -29,7 +28,7 @@ pub fn of_views(
     let rows = [old, new].map(|view| &view.assignment().brokers);
     let [old_extras, new_extras] = extras;
     let pods = &new_extras.pods;
-    let mut ids = BTreeSet::from_iter(rows.into_iter().flatten().map(|row| row.id.clone()));
+    let mut ids = rows.into_iter().flatten().map(|row| row.id.clone()).into_set();
     ids.extend(pods.iter().flatten().map(|(id, _)| id.clone()));
     let (mut problems, mut removed) = (Vec::new(), Vec::new());
     for id in ids {

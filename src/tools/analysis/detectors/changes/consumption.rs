@@ -39,6 +39,7 @@ use std::sync::Arc;
 
 use orrery_input::tables::{Group, Tables};
 use orrery_measure::answer::System;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::duration;
 use orrery_model::base::json::quoted;
 
@@ -419,7 +420,7 @@ fn topics_without_owner<'g>(old: &'g Group, new: &'g Group) -> BTreeSet<&'g Arc<
     let owned_topics = |group: &'g Group, owns_all: bool| {
         let rows = group.offsets.iter();
         let owned = rows.filter(|row| owns_all || row.member.is_some());
-        BTreeSet::from_iter(owned.flat_map(|row| &row.partition).map(|(topic, _)| topic))
+        owned.flat_map(|row| &row.partition).map(|(topic, _)| topic).into_set()
     };
     let had_hidden_owners = is_rebalancing(old) && new.is_stopped();
     &owned_topics(old, had_hidden_owners) - &owned_topics(new, false)

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use orrery_input::copy::Extras;
 use orrery_input::tables::Tables;
+use orrery_model::base::collect::Collect;
 use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
 
 use crate::detectors::changes::TOPICS_NAMED_MAX;
@@ -54,7 +55,7 @@ pub fn threatens_backlog(cause: &Cause, tables: [&Tables; 2]) -> bool {
         )
     };
     let subjects = Vec::from_iter(cause.differences().filter(deletes).map(Difference::subject));
-    let topics = BTreeSet::from_iter(subjects.iter().filter_map(|one| one.get(Field::Topic)));
+    let topics = subjects.iter().filter_map(|one| one.get(Field::Topic)).into_set();
     let mut groups = tables.into_iter().flat_map(|tables| tables.groups.values());
     groups.any(|group| {
         // A running group reads a few records long before they expire.

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use orrery_input::tables::Tables;
 use orrery_input::volume::{Gap, Volume};
+use orrery_model::base::collect::Collect;
 
 use crate::detectors::changes::TableFacts;
 use crate::ignore::{Field, Subject, entries};
@@ -29,7 +30,7 @@ fn compare(mut problem: Problem, old: &BTreeSet<Subject>) -> Problem {
         problem.subjects_mut().retain(is_new);
         if problem.kind.is_outage() {
             // An `--ignore` entry that names no partition would exempt only the partitions that were already failing.
-            let confined = BTreeSet::from_iter(entries(old));
+            let confined = entries(old).into_set();
             for subject in
                 problem.subjects_mut().iter_mut().filter(|one| confined.contains(&one.entry()))
             {
@@ -69,7 +70,7 @@ pub fn lagging_groups(findings: &[Problem]) -> BTreeSet<String> {
         .iter()
         .filter(|problem| OF_LAG.contains(&problem.kind))
         .filter_map(|problem| Some(problem.group()?.to_owned()))
-        .collect()
+        .into_set()
 }
 
 /// The errors and warnings of the second volume. Two snapshots show better than a finding that a broker has become silent.
@@ -77,7 +78,7 @@ pub fn of_volumes(volumes: [&Volume; 2], old: &[Problem], new: Vec<Problem>) -> 
     // A new controller gives every broker heartbeats, so one that still has none shows that the repair has failed.
     let [former, epoch] = volumes.map(|volume| Some(volume.accepted()?.controller_epoch));
     let lasts = |one: &&Problem| former == epoch || one.kind != registry::BROKER_WITHOUT_HEARTBEATS;
-    let old = BTreeSet::from_iter(old.iter().filter(lasts).flat_map(Problem::subjects));
+    let old = old.iter().filter(lasts).flat_map(Problem::subjects).into_set();
     let new = new.into_iter().filter(|one| one.kind.severity != Severity::Info);
     let mut problems = Vec::from_iter(new.map(|finding| compare(finding, &old)));
     problems.retain(|problem| problem.standing == Standing::Known || !problem.is_about_activity());
@@ -122,7 +123,7 @@ pub fn of_tables(
     absent: &[Problem],
 ) -> Vec<Problem> {
     let ([_, after], [old_extras, new_extras]) = (facts.whole, facts.extras);
-    let old = BTreeSet::from_iter(old.iter().flat_map(implied));
+    let old = old.iter().flat_map(implied).into_set();
     let is_explained = |subject: &Subject| {
         let mut absent = absent.iter().flat_map(Problem::subjects);
         let broker = subject.get(Field::Broker);

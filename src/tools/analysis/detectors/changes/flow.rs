@@ -16,7 +16,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use orrery_model::base::cast::u32_of;
-use orrery_model::base::collect::grouped;
+use orrery_model::base::collect::{Collect, grouped};
 use orrery_model::base::messages::Message;
 
 use super::{change, places};
@@ -103,7 +103,7 @@ impl Series<'_> {
             .min_by_key(|found| found.keys().next().map(|(standing, _)| *standing));
         let problem = |((standing, leader), partitions): ((_, Option<String>), Places)| {
             let names = partitions.iter().map(|(topic, index)| (&**topic, *index));
-            let stopped = BTreeSet::from_iter(names.clone());
+            let stopped = names.clone().into_set();
             let readers = self.after.readers(|topic, index| stopped.contains(&(topic, index)));
             let readers = listed_groups(&readers)
                 .map(|ids| Message::new(keys::WORSE_READERS).with("items", ids));
@@ -161,7 +161,7 @@ impl Series<'_> {
     pub fn stopped_topics(&self) -> BTreeSet<&str> {
         let topics = self.advances(self.recent.as_ref().unwrap_or(&self.before));
         let all = topics.iter().filter_map(|own| Writes::of(own));
-        all.filter(|one| one.is_below([1, DROP])).map(|one| one.topic).collect()
+        all.filter(|one| one.is_below([1, DROP])).map(|one| one.topic).into_set()
     }
 
     /// The partitions of each topic, from `start` to the last snapshot.

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use orrery_input::volume::Volume;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::duration;
 use orrery_model::base::messages::Message;
 
@@ -38,15 +39,11 @@ impl Halted {
         if places.is_empty() || ms < COMMIT_MS_MAX {
             return None;
         }
-        let pairs = BTreeSet::from_iter(places.iter().map(|(group, topic, _)| (group, topic)));
-        let partitions =
-            BTreeSet::from_iter(places.iter().map(|(_, topic, index)| (&**topic, *index)));
+        let pairs = places.iter().map(|(group, topic, _)| (group, topic)).into_set();
+        let partitions = places.iter().map(|(_, topic, index)| (&**topic, *index)).into_set();
         let mut problem =
             Problem::of(registry::CONSUMPTION_STOPPED, Standing::Worse, keys::WORSE_HALTED_REASON)
-                .with(
-                    "rest",
-                    vec![groups_phrase(BTreeSet::from_iter(pairs.iter().map(|(group, _)| group)))],
-                )
+                .with("rest", vec![groups_phrase(pairs.iter().map(|(group, _)| group).into_set())])
                 .with("items", listed_partitions(partitions))
                 .with("time", vec![duration::approximate(ms - ms % 1_000)])
                 .headed(keys::WORSE_HALTED)
@@ -66,27 +63,24 @@ fn subject(group: &str, topic: &str) -> Subject {
 /// An aborted transaction can leave records for good, so a lag that does not grow counts only if the leader explains it,
 /// or if it is large and the whole group stands still.
 pub fn in_tables<'c>(pairs: &[GroupPair<'c>], replicas: &Replicas) -> Option<Problem> {
-    let leaders =
-        BTreeMap::from_iter(replicas.partitions.iter().map(|one| (one.place(), one.row.leader)));
+    let leaders = replicas.partitions.iter().map(|one| (one.place(), one.row.leader)).into_map();
     let leader = |change: &Change<'c>| *leaders.get(&(&**change.topic, change.partition))?;
     let pairs = pairs.iter().filter(|pair| pair.interval_ms.is_some_and(|ms| ms >= COMMIT_MS_MAX));
     let ms = pairs.clone().filter_map(|pair| pair.interval_ms).min()?;
     let changes = pairs.flat_map(|pair| pair.changes.iter().map(|change| (pair.id, change)));
-    let serving = BTreeSet::from_iter(
-        changes
-            .clone()
-            .filter(|(_, change)| change.consumed > 0)
-            .filter_map(|(_, change)| leader(change)),
-    );
+    let serving = changes
+        .clone()
+        .filter(|(_, change)| change.consumed > 0)
+        .filter_map(|(_, change)| leader(change))
+        .into_set();
     let has_backlog =
         |change: &Change<'_>| change.before >= LAG_MIN && change.flow().is_old(Some(ms));
     let advancing = changes.clone().filter(|(_, change)| change.consumed > 0);
-    let committing = BTreeSet::from_iter(advancing.clone().map(|(id, _)| id));
-    let busy = BTreeSet::from_iter(
-        advancing
-            .filter(|(_, change)| has_backlog(change))
-            .map(|(id, change)| (id, &change.new.member)),
-    );
+    let committing = advancing.clone().map(|(id, _)| id).into_set();
+    let busy = advancing
+        .filter(|(_, change)| has_backlog(change))
+        .map(|(id, change)| (id, &change.new.member))
+        .into_set();
     let mut waiting = Vec::from_iter(changes.filter(|(id, change)| {
         // A consumer takes partitions with a backlog in turns.
         let awaits_turn = has_backlog(change) && busy.contains(&(id, &change.new.member));
@@ -115,7 +109,7 @@ pub fn in_tables<'c>(pairs: &[GroupPair<'c>], replicas: &Replicas) -> Option<Pro
     let places =
         waiting.iter().map(|(id, change)| ((*id).into(), change.topic.clone(), change.partition));
 
-    Halted { places: places.collect(), broker, ms }.problem()
+    Halted { places: places.into_set(), broker, ms }.problem()
 }
 
 /// A volume shows no lag, but another group's offset proves that records wait. A group runs if it advances in the same topic.
@@ -130,15 +124,13 @@ pub fn in_volumes(
         let [Some(old), Some(new)] = files else {
             continue;
         };
-        let former = BTreeMap::from_iter(
-            committed(old).map(|(topic, index, offset)| ((topic, index), offset)),
-        );
+        let former =
+            committed(old).map(|(topic, index, offset)| ((topic, index), offset)).into_map();
         let pairs = Vec::from_iter(committed(new).filter_map(|(topic, index, offset)| {
             Some((topic, index, *former.get(&(topic, index))?, offset))
         }));
-        let running = BTreeSet::from_iter(
-            pairs.iter().filter(|(.., old, new)| old < new).map(|(topic, ..)| *topic),
-        );
+        let running =
+            pairs.iter().filter(|(.., old, new)| old < new).map(|(topic, ..)| *topic).into_set();
         for (topic, index, old, new) in pairs {
             let lag = |positions: &Positions<'_>| {
                 positions.get(topic, index).unwrap_or(0).saturating_sub(new)

@@ -6,7 +6,8 @@ use orrery_input::copy::{Extras, without_node_addresses};
 use orrery_input::volume::Volume;
 use orrery_measure::answer::{Step, System, then};
 use orrery_model::base::cast::u32_of;
-use orrery_model::base::collect::grouped;
+use orrery_model::base::collect::{Collect, grouped};
+use orrery_model::base::sort::Sort;
 
 use super::change;
 use super::repairs::{awaits_election, of_brokers};
@@ -45,7 +46,7 @@ pub fn of_kafka(old: &FormerSettings<'_>, extras: &Extras, replicas: &Replicas) 
             continue;
         };
         let sides = [*former, own];
-        let mut names = BTreeSet::from_iter(former.keys().chain(own.keys()));
+        let mut names = former.keys().chain(own.keys()).into_set();
         names.retain(|name| former.get(*name) != own.get(*name));
         let of_version = of_version(&names, sides);
         for name in names.difference(&of_version) {
@@ -55,7 +56,7 @@ pub fn of_kafka(old: &FormerSettings<'_>, extras: &Extras, replicas: &Replicas) 
         others.extend(of_version);
     }
     // An answer has the steps of the first problem.
-    changed.sort_by_key(|((.., cuts), _)| !cuts);
+    changed.order_by_key(|((.., cuts), _)| !cuts);
     let changed = grouped(changed).into_iter().map(|((name, [was, value], cuts), brokers)| {
         let [old_ports, ports] = [was, value].map(|text| without_node_addresses(name, text));
         let is_taken = is_taken(name, [was, value], extras);
@@ -92,7 +93,7 @@ fn is_taken(name: &str, [was, value]: [&str; 2], extras: &Extras) -> bool {
 
 /// The steps that put a setting back on these brokers.
 fn reset(mut brokers: Vec<u32>, cuts: bool, replicas: &Replicas) -> Vec<Step> {
-    brokers.sort_by_key(|id| !awaits_election(*id, replicas));
+    brokers.order_by_key(|id| !awaits_election(*id, replicas));
     // If every broker has the value, none has whole replicas or is a better leader.
     let has_others = brokers.len() < replicas.running.len();
     match brokers.first() {
@@ -110,7 +111,7 @@ fn unanswered(mut ids: Vec<u32>, extras: &Extras, replicas: &Replicas) -> Option
     // The tool does not get to the brokers after one that does not answer.
     let was_asked = |id: &&u32| extras.broker_settings.iter().any(|all| all.contains_key(id));
     let silent = ids.iter().filter(was_asked).chain(unreachable.clone().map(|(id, _)| id));
-    let silent = Vec::from_iter(BTreeSet::from_iter(silent.copied()));
+    let silent = Vec::from_iter(silent.copied().into_set());
     let kind = registry::SETTINGS_UNREAD;
     let problem = if silent.is_empty() {
         Problem::of(kind, Standing::Unknown, keys::WORSE_SETTINGS_UNASKED)
@@ -160,7 +161,7 @@ pub fn of_kaas([old, new]: [&Extras; 2], after: &Volume) -> impl Iterator<Item =
         && new.named_version().is_some()
         && new.named_version() == old.named_version();
     let files = after.hidden_by_upgrade().chain(&after.hidden_groups);
-    let ids = BTreeSet::from_iter(files.filter(|_| is_doubtful).map(|file| &*file.group_id));
+    let ids = files.filter(|_| is_doubtful).map(|file| &*file.group_id).into_set();
     let hidden = listed_groups(&ids).map(|items| {
         let kind = registry::UPGRADE_HIDES_OFFSETS;
         Problem::of(kind, Standing::Unknown, keys::UPGRADE_WARNING)

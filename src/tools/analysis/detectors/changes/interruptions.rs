@@ -6,8 +6,10 @@ use std::sync::Arc;
 use orrery_input::copy::Tool;
 use orrery_measure::answer::System;
 use orrery_model::base::cast::{u32_of, u64_of};
+use orrery_model::base::collect::Collect;
 use orrery_model::base::duration;
 use orrery_model::base::messages::Message;
+use orrery_model::base::sort::Sort;
 use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
 
 use crate::detectors::changes::{TableFacts, places};
@@ -29,7 +31,7 @@ pub fn problems(
 ) -> Vec<Problem> {
     let (mut interruptions, [_, extras]) = (facts.interruptions.clone(), facts.extras);
     interruptions.restarted.extend(restarted.map(|id| id.to_string()));
-    let former = BTreeMap::from_iter(first.partitions.iter().map(|one| (one.place(), one)));
+    let former = first.partitions.iter().map(|one| (one.place(), one)).into_map();
     let pairs = last.partitions.iter().filter_map(|one| Some([*former.get(&one.place())?, one]));
     interruptions.add_elections(&Vec::from_iter(pairs));
     // A comparison does not know whether the step was meant to restart that broker once more.
@@ -103,7 +105,7 @@ fn interrupted(
 ) -> Problem {
     // Producers notice the partitions of their own topics.
     let mut names = Vec::from_iter(partitions.iter().map(|(topic, index)| (&**topic, *index)));
-    names.sort_by_key(|(topic, _)| *topic == OFFSETS_TOPIC);
+    names.order_by_key(|(topic, _)| *topic == OFFSETS_TOPIC);
     let problem = Problem::of(registry::INTERRUPTED, standing, keys::WORSE_INTERRUPTED_REASON)
         .with("count", u32_of(partitions.len()))
         .with("state", <&str>::from(state))

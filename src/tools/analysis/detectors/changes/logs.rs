@@ -6,6 +6,7 @@ use std::sync::Arc;
 use orrery_input::copy::Extras;
 use orrery_measure::answer::{System, then};
 use orrery_model::base::cast::u32_of;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Message;
 use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
 
@@ -34,7 +35,7 @@ enum LogDamage {
 /// One problem for each kind of damage to a topic, however many groups show it.
 pub fn problems(facts: TableFacts<'_>, replicas: &Replicas) -> impl Iterator<Item = Problem> {
     let described = replicas.partitions.iter().filter(|one| one.row.leader.is_none());
-    let described = BTreeSet::from_iter(described.map(|one| (one.topic.clone(), one.row.index)));
+    let described = described.map(|one| (one.topic.clone(), one.row.index)).into_set();
     let mut damaged = BTreeMap::<_, BTreeSet<u32>>::new();
     let mut offline = Vec::new();
     for group in facts.groups {
@@ -103,9 +104,8 @@ pub fn deleted_records(
         } else {
             keys::WORSE_DELETED_REASON
         };
-        let leaders = BTreeSet::from_iter(
-            partitions.keys().map(|index| new_leader(facts.extras, topic, *index)),
-        );
+        let leaders =
+            partitions.keys().map(|index| new_leader(facts.extras, topic, *index)).into_set();
         let leader = leaders.first().copied().flatten().filter(|_| leaders.len() == 1);
         let cause = leader.map(|id| {
             then(
@@ -149,7 +149,7 @@ pub fn unseen_deletions(facts: TableFacts<'_>) -> Option<Message> {
 pub fn lost_topics(facts: TableFacts<'_>, ignore: &mut Ignore) -> Option<Problem> {
     let lost = LostTopics::of(facts.whole, facts.extras);
     let (mut names, is_wiped) = (lost.deleted, lost.is_wiped);
-    let read = BTreeSet::from_iter(facts.counters.damaged_logs().map(|(topic, _)| topic));
+    let read = facts.counters.damaged_logs().map(|(topic, _)| topic).into_set();
     names.extend(lost.recreated.into_iter().filter(|name| is_wiped || !read.contains(name)));
     names.extend(is_wiped.then(|| OFFSETS_TOPIC.into()));
     unless_exempt(names, is_wiped, System::Kafka, ignore)

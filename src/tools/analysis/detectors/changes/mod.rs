@@ -31,7 +31,9 @@ use std::sync::Arc;
 use orrery_input::copy::{Extras, Rollout};
 use orrery_input::tables::Tables;
 use orrery_measure::answer::sentence;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::{Key, Message};
+use orrery_model::base::sort::Sort;
 use orrery_model::localize_fields;
 use serde::Serialize;
 
@@ -123,7 +125,7 @@ impl Regressions {
                 self.problems.push(problem);
             }
         }
-        self.problems.sort_by_key(|Problem { standing, kind, .. }| {
+        self.problems.order_by_key(|Problem { standing, kind, .. }| {
             let review =
                 (*standing == Standing::Changed).then(|| (!can_harm(kind), is_routine(kind)));
             (*standing, !kind.loses_records(), review)
@@ -237,7 +239,7 @@ impl<'a> TableFacts<'a> {
         let [before, _] = self.extras;
         let snapshots = self.earlier.iter().map(|one| one.extras).chain([before]);
         let all = snapshots.flat_map(|extras| extras.broker_settings.iter().flatten());
-        all.filter(|(_, own)| !own.is_empty()).map(|(id, own)| (*id, own)).collect()
+        all.filter(|(_, own)| !own.is_empty()).map(|(id, own)| (*id, own)).into_map()
     }
 
     pub fn earlier_tables(&self) -> Option<&'a Tables> {
@@ -262,7 +264,7 @@ fn maybe_skipped<'a>(
     key: Key,
     ids: impl Iterator<Item = &'a str>,
 ) -> Option<Problem> {
-    let ids = BTreeSet::from_iter(ids);
+    let ids = ids.into_set();
     let problem = Problem::of(kind, Standing::Unknown, key).with("items", listed_groups(&ids)?);
     Some(problem.headed(keys::WORSE_MAYBE_SKIPPED).about_each(Field::Group, ids))
 }

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use orrery_measure::answer::Assigned;
 use orrery_model::base::cast::u32_of;
+use orrery_model::base::collect::Collect;
 
 use crate::detectors::changes::{TOPICS_NAMED_MAX, TableFacts};
 use crate::detectors::kafka::replication::{subject_of_replica, subject_of_replicas};
@@ -40,7 +41,7 @@ pub fn problems(
     }
     let problem = |((status, broker), partitions): ((_, u32), BTreeSet<(Arc<str>, u32)>)| {
         let [_, now] = replicas;
-        let topics = BTreeSet::from_iter(partitions.iter().map(|(topic, _)| &**topic));
+        let topics = partitions.iter().map(|(topic, _)| &**topic).into_set();
         let places = || partitions.iter().map(|(topic, index)| (&**topic, *index));
         let subjects = match topics.len() <= TOPICS_NAMED_MAX {
             true => {
@@ -77,7 +78,7 @@ pub fn reduced([old, new]: [&Replicas; 2], is_redacted: bool) -> impl Iterator<I
         let [original, target] = one.replication_factors();
         u32_of(original.min(target))
     };
-    let old = BTreeMap::from_iter(old.partitions.iter().map(|one| (one.place(), one)));
+    let old = old.partitions.iter().map(|one| (one.place(), one)).into_map();
     let mut topics = BTreeMap::new();
     for one in &new.partitions {
         let Some(before) = old.get(&one.place()).filter(|before| factor(one) < factor(before))
@@ -112,5 +113,5 @@ pub fn reduced([old, new]: [&Replicas; 2], is_redacted: bool) -> impl Iterator<I
 /// The broker, topic and partition of each replica that is not in sync.
 fn lagging(replicas: &Replicas) -> BTreeSet<(u32, &Arc<str>, u32)> {
     let others = replicas.partitions.iter().filter(|one| !one.holds_offsets());
-    others.flat_map(|one| one.out_of_sync().map(|id| (*id, &one.topic, one.row.index))).collect()
+    others.flat_map(|one| one.out_of_sync().map(|id| (*id, &one.topic, one.row.index))).into_set()
 }

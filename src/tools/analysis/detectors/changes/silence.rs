@@ -11,9 +11,10 @@
 //! If the broker's pod is Ready, a group does not count as active if the user may have stopped it on our advice:
 //! before the step, or after it has lost offsets.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use orrery_input::volume::{GroupFile, Volume};
+use orrery_model::base::collect::Collect;
 use orrery_model::base::duration;
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::assignment::Health;
@@ -114,7 +115,7 @@ impl<'v> Commits<'v> {
     ) -> Option<Self> {
         let ([before, after], [extras, _]) = (inputs.pair, inputs.extras);
         let losses = offsets.lost.iter().chain(&offsets.reset);
-        let harmed = BTreeSet::from_iter(losses.map(|change| &*change.group_id));
+        let harmed = losses.map(|change| &*change.group_id).into_set();
         let times = first.snapshot_ms.zip(second.snapshot_ms);
         let (then_ms, now_ms) =
             times.filter(|_| first.has_file_times() && second.has_file_times())?;

@@ -1,9 +1,8 @@
 //! What a step has made worse in Apache Kafka.
 
-use std::collections::BTreeSet;
-
 use orrery_input::tables::Group;
 use orrery_measure::answer::{counted, sentence};
+use orrery_model::base::collect::Collect;
 use orrery_model::base::duration;
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
@@ -73,7 +72,7 @@ impl Regressions {
         findings::mark_known(&mut findings, facts.former_findings);
         if let Some(earlier) = facts.earlier.filter(|_| !facts.is_guarded) {
             let former = detectors::of_snapshot(earlier, &mut Ignore::default());
-            findings::mark_known(&mut findings, &findings::lasting_subjects(&former).collect());
+            findings::mark_known(&mut findings, &findings::lasting_subjects(&former).into_set());
         }
         let reported = findings::lagging_groups(&findings);
         let (mut progress, mut finished) = (Vec::new(), Vec::new());
@@ -250,7 +249,7 @@ impl Regressions {
 fn doubts(facts: TableFacts<'_>) -> impl Iterator<Item = Problem> {
     let [old_extras, new_extras] = facts.extras;
     let ([before, after], [judged_before, _]) = (facts.whole, facts.judged);
-    let mut groups = BTreeSet::from_iter(facts.offsets.not_compared.iter().cloned());
+    let mut groups = facts.offsets.not_compared.iter().cloned().into_set();
     // Without a list, a group that seems new may only be missing from the first table.
     for id in &facts.changes.only_after {
         let group = after.groups.get(id);

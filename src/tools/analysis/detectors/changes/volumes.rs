@@ -6,6 +6,7 @@ use orrery_input::copy::Extras;
 use orrery_input::volume::{Content, Volume};
 use orrery_measure::answer::{System, sentence};
 use orrery_model::base::cast::{u32_of, u64_of};
+use orrery_model::base::collect::Collect;
 use orrery_model::base::duration;
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
@@ -113,7 +114,7 @@ impl Regressions {
         findings::mark_known(&mut findings, &history.former_findings);
         if let Some((earlier, extras)) = inputs.earlier.filter(|_| inputs.history.is_none()) {
             let former = detect(Snapshot::of_volume(earlier, extras));
-            findings::mark_known(&mut findings, &findings::lasting_subjects(&former).collect());
+            findings::mark_known(&mut findings, &findings::lasting_subjects(&former).into_set());
         }
         let groups =
             Message::new(keys::COVERAGE_GROUPS).with("count", u32_of(group_ids(after).len()));
@@ -331,7 +332,7 @@ fn moves_without_restart(
     if moved.is_empty() || old.pods.is_none() || old.pods != new.pods || old_health != new_health {
         return None;
     }
-    let brokers = BTreeSet::from_iter(moved.iter().filter_map(|id| view.coordinator(id)));
+    let brokers = moved.iter().filter_map(|id| view.coordinator(id)).into_set();
     let message = Message::new(keys::WORSE_MOVED_WITHOUT_RESTART)
         .with("rest", vec![groups_phrase(moved)])
         .naming("items", listed(brokers))?;

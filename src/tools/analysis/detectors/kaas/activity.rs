@@ -3,11 +3,12 @@
 //! The controller marks a broker dead only when its connection closes, so a frozen process or a
 //! lost node stays alive in `assignment.json`. The readiness of its pod shows it, or else modification times.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use orrery_input::copy::Extras;
 use orrery_input::volume::{Content, Volume};
 use orrery_model::base::cast::u32_of;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::duration;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::ownership::View;
@@ -120,14 +121,14 @@ fn with_extent<'a>(
 ) -> Problem {
     let rows = view.assignment().partitions.iter();
     let led = rows.filter(|row| Some(&*row.broker) == finding.broker());
-    let led = BTreeSet::from_iter(led.map(|row| (&*row.topic, i64::from(row.partition))));
+    let led = led.map(|row| (&*row.topic, i64::from(row.partition))).into_set();
     let readers = volume.groups.iter().filter(|file| {
         let offsets = file.content.loaded().into_iter();
         let mut places = offsets.flat_map(|content| &content.offsets).filter_map(|one| one.place());
         places.any(|(topic, partition)| led.contains(&(topic, partition.into())))
     });
     let groups = coordinated.chain(readers.map(|file| file.group_id.as_str()));
-    let groups = BTreeSet::from_iter(groups);
+    let groups = groups.into_set();
     finding.with("unready", 1_u32).with("partitions", u32_of(led.len())).with_groups(groups)
 }
 

@@ -4,7 +4,9 @@ use std::collections::BTreeMap;
 
 use orrery_input::volume::{AssignmentFile, Content, StrayKind, Volume};
 use orrery_model::base::cast::u32_of;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::json::{JsonError, Path};
+use orrery_model::base::sort::Sort;
 use orrery_model::kaas::files::ASSIGNMENT;
 use orrery_model::kaas::ownership::View;
 use orrery_model::protocol::rules::Rules;
@@ -75,7 +77,7 @@ pub fn lint(text: &str, rules: &Rules) -> Result<Vec<Problem>, JsonError> {
     }
     // Such an entry agrees with the current hash result, so there is nothing to mark.
     found.retain(|finding| finding.kind != ENTRY_AWAY_FROM_HOME);
-    found.sort_by_key(|finding| finding.at);
+    found.order_by_key(|finding| finding.at);
     Ok(found)
 }
 
@@ -142,7 +144,7 @@ fn summaries(view: &View, file: &AssignmentFile, counts: &GroupCounts) -> Vec<Pr
     }
     let loads = counts.loads.iter();
     let mut load: BTreeMap<&str, u32> =
-        loads.map(|(broker, load)| (broker.as_str(), load.groups)).collect();
+        loads.map(|(broker, load)| (broker.as_str(), load.groups)).into_map();
     for id in distinct_brokers(view) {
         load.entry(id).or_default();
     }

@@ -1,8 +1,9 @@
 //! What the restart among a finding's steps needs: the groups whose consumers must stop, and the entries for `guard`.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use orrery_model::base::collect::Collect;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::ownership::View;
 
@@ -26,7 +27,7 @@ struct Restart {
 
 impl Exposure {
     pub fn of(findings: &[Problem], source: Source<'_>) -> Self {
-        let brokers = BTreeSet::from_iter(findings.iter().filter_map(Problem::restarted_broker));
+        let brokers = findings.iter().filter_map(Problem::restarted_broker).into_set();
         let view = source.view.filter(|_| source.has_all_groups);
         let of_broker = |id: &Arc<str>| {
             let groups = source.groups.iter().map(|group| group.resolve(source.volume).id);
@@ -36,7 +37,7 @@ impl Exposure {
             };
             (id.clone(), restart)
         };
-        Self(brokers.into_iter().map(of_broker).collect())
+        Self(brokers.into_iter().map(of_broker).into_map())
     }
 
     pub fn added_to(&self, mut finding: Problem) -> Problem {
@@ -54,7 +55,7 @@ fn producer_ids_of_others(findings: &[Problem], broker: &str) -> Vec<String> {
         .filter(|one| one.kind.reuses_producer_ids() && one.broker() != Some(broker));
     let subjects = Vec::from_iter(others.flat_map(Problem::subjects).take(ENTRIES_MAX + 1));
     match subjects.len() <= ENTRIES_MAX {
-        true => Vec::from_iter(BTreeSet::from_iter(subjects.iter().map(Subject::entry))),
+        true => Vec::from_iter(subjects.iter().map(Subject::entry).into_set()),
         false => Vec::new(),
     }
 }

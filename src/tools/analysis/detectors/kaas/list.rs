@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use orrery_input::volume::Volume;
 use orrery_model::base::cast::{u32_of, usize_of};
+use orrery_model::base::sort::Sort;
 use orrery_model::kaas::files::ASSIGNMENT;
 use orrery_model::kaas::ownership::View;
 
@@ -225,7 +226,7 @@ impl FindingList {
             }
         }
         let mut summaries = Vec::from_iter(summaries.into_values());
-        summaries.sort_by_key(|summary| summary.kind.id);
+        summaries.order_by_key(|summary| summary.kind.id);
         summaries
     }
 
@@ -238,7 +239,7 @@ impl FindingList {
         let deferred = source.deferred_of(index);
         let mut kinds: Vec<_> =
             built.chain(deferred.iter().map(|deferred| deferred.issue.kind())).collect();
-        kinds.sort_by_key(|kind| kind.name);
+        kinds.order_by_key(|kind| kind.name);
         kinds
     }
 
@@ -249,7 +250,7 @@ impl FindingList {
         let built = self.built.iter().filter(|finding| finding.bears_on(id));
         let all = deferred.chain(built.cloned());
         let mut found = Vec::from_iter(all.map(|finding| self.completed(finding)));
-        found.sort_by_key(|finding| finding.kind.id);
+        found.order_by_key(|finding| finding.kind.id);
         found
     }
 }

@@ -6,6 +6,7 @@
 use std::collections::BTreeMap;
 
 use orrery_input::volume::{BrokerFile, Content, StrayKind, Volume};
+use orrery_model::base::collect::Collect;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::ownership::View;
 use orrery_model::kaas::transaction_files::{Marker, Transaction};
@@ -19,7 +20,7 @@ use crate::registry::*;
 pub(super) fn findings(volume: &Volume, view: Option<&View>, slots: SlotCount) -> Vec<Problem> {
     let states: BTreeMap<_, _> = transactions(volume, slots)
         .map(|txn| ((txn.id, txn.state.producer_id), txn.state))
-        .collect();
+        .into_map();
     let mut found = Vec::new();
     for file in &volume.markers {
         match &file.content {

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_input::volume::{Content, GroupFile, Stray, StrayKind, Volume};
 use orrery_model::base::cast::{u32_of, usize_of};
+use orrery_model::base::collect::Collect;
 use orrery_model::base::hash::fnv1a_32;
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
@@ -148,7 +149,7 @@ fn collisions(volume: &Volume, groups: &[Group<'_>]) -> Vec<Problem> {
         // Keep one id per normal form: differences in normalization are reported above.
         let mut forms = BTreeSet::new();
         let one_each: BTreeSet<&str> =
-            same.iter().copied().filter(|group| forms.insert(decomposed(group))).collect();
+            same.iter().copied().filter(|group| forms.insert(decomposed(group))).into_set();
         if one_each.len() > 1 {
             found.extend(finding(GROUPS_DIFFER_IN_CASE, &one_each));
         }

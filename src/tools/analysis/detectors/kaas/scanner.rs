@@ -2,6 +2,7 @@
 
 use orrery_input::copy::Extras;
 use orrery_input::volume::{RunningVersion, Volume};
+use orrery_model::base::sort::Sort;
 use orrery_model::kaas::offsets::Fence;
 use orrery_model::kaas::ownership::View;
 
@@ -104,7 +105,7 @@ impl SortedRuns {
         if more.is_empty() {
             return;
         }
-        more.sort_by(Problem::order);
+        more.order_by(Problem::order);
         while let Some(last) = self.0.pop_if(|last| last.len() < 2 * more.len()) {
             more = merge(last, more);
         }

@@ -4,6 +4,7 @@ use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_input::volume::{BrokerFile, Content, SlotFile, StrayKind, Volume};
+use orrery_model::base::collect::Collect;
 use orrery_model::base::json::{Path, Pos};
 use orrery_model::kaas::command::Config;
 use orrery_model::kaas::ownership::View;
@@ -34,7 +35,7 @@ pub(super) fn findings(
         clock,
         slots,
         ordinals: ordinals(volume, view),
-        blocks: volume.producer_ids.iter().map(|file| (file.broker.as_str(), file)).collect(),
+        blocks: volume.producer_ids.iter().map(|file| (file.broker.as_str(), file)).into_map(),
     };
     let mut found = Vec::from_iter(context.check_unread_slots());
     for file in &volume.slots {
@@ -205,7 +206,7 @@ impl<'a> Context<'a> {
         }
         let mut found = Vec::new();
         for (producer_id, txn) in by_id {
-            let names: BTreeSet<&str> = txn.iter().map(|txn| txn.id).collect();
+            let names: BTreeSet<&str> = txn.iter().map(|txn| txn.id).into_set();
             if names.len() > 1
                 && let Some(last) = txn.last()
             {

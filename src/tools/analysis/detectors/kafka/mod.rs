@@ -9,6 +9,7 @@ pub(crate) mod settings;
 
 use orrery_input::copy::Extras;
 use orrery_input::tables::Tables;
+use orrery_model::base::sort::Sort;
 
 use crate::evidence::replicas::Replicas;
 use crate::ignore::Ignore;
@@ -40,6 +41,6 @@ const DETECTORS: &[fn(Input<'_>, &mut Ignore) -> Vec<Problem>] = &[
 pub fn all(input: Input<'_>, ignore: &mut Ignore) -> Vec<Problem> {
     let mut all = Vec::from_iter(DETECTORS.iter().flat_map(|detect| detect(input, ignore)));
     all.retain(|problem| ignore.is_empty() || !ignore.exempt_all(&problem.subjects()));
-    all.sort_by_cached_key(|problem| problem.kind.id);
+    all.order_by_cached_key(|problem| problem.kind.id);
     all
 }

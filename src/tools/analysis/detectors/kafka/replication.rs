@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use orrery_input::tables::{Location, OffsetsPartition, Tables};
 use orrery_model::base::cast::u32_of;
-use orrery_model::base::collect::grouped;
+use orrery_model::base::collect::{Collect, grouped};
 
 use super::Input;
 use crate::evidence::replicas::{Partition, Replicas, State, last_in_sync, missing, readers};
@@ -62,7 +62,7 @@ fn reassignment(replicas: &Replicas, ignore: &mut Ignore) -> Option<Problem> {
         all.filter(|one| one.is_being_reassigned() && !ignore.exempt(&subject(one))),
     );
     let roles = moving.iter().flat_map(|one| &one.roles);
-    let targets = BTreeSet::from_iter(roles.flat_map(|roles| &roles.adding));
+    let targets = roles.flat_map(|roles| &roles.adding).into_set();
     let finding = Problem::in_tables(kind, &moving.first()?.row.at)
         .with("items", listed_partitions(moving.iter().map(|one| one.place())))
         .with("count", u32_of(targets.len()))
@@ -110,7 +110,7 @@ pub fn exempt_replicas(replicas: &Replicas, ignore: &Ignore) -> Vec<Vec<u32>> {
 fn serving_brokers(tables: &Tables) -> BTreeSet<u32> {
     let online = tables.partitions().iter().filter(|row| row.leader.is_some());
     match tables.listed_brokers.is_empty() {
-        true => online.flat_map(|row| row.isr.iter().copied()).collect(),
+        true => online.flat_map(|row| row.isr.iter().copied()).into_set(),
         false => tables.listed_brokers.clone(),
     }
 }
@@ -123,7 +123,7 @@ fn unavailable(
 ) -> Option<Problem> {
     let subject = |one: &&Partition| Subject::partition(&one.topic, one.row.index).of_kind(kind);
     partitions.retain(|one| !ignore.exempt(&subject(one)));
-    let brokers = BTreeSet::from_iter(partitions.iter().flat_map(|one| missing(&one.row)));
+    let brokers = partitions.iter().flat_map(|one| missing(&one.row)).into_set();
     let mut finding = Problem::in_tables(kind, &partitions.first()?.row.at)
         .in_parts(partitions.iter().map(subject))
         .with("count", u32_of(partitions.len()))
@@ -134,7 +134,7 @@ fn unavailable(
             (partitions.iter()).map(|one| last_in_sync(&one.row, one.roles.as_deref())),
             &serving_brokers(tables),
         );
-    finding.groups = readers(tables, &partitions.iter().map(|one| &*one.topic).collect());
+    finding.groups = readers(tables, &partitions.iter().map(|one| &*one.topic).into_set());
     Some(finding)
 }
 
@@ -147,16 +147,16 @@ fn under_replicated<'r>(
         Vec::from_iter(partitions.flat_map(|one| one.out_of_sync().map(move |id| (one, *id))));
     let subject = |(one, id): &(&Partition, u32)| subject_of_replicas(*id, Some(&one.topic));
     lagging.retain(|(one, id)| !ignore.exempt(&subject_of_replica(*id, one.place())));
-    let places = BTreeSet::from_iter(lagging.iter().map(|(one, _)| one.place()));
-    let topics = BTreeSet::from_iter(places.iter().map(|(topic, _)| *topic));
-    let brokers = BTreeSet::from_iter(lagging.iter().map(|(_, id)| *id));
+    let places = lagging.iter().map(|(one, _)| one.place()).into_set();
+    let topics = places.iter().map(|(topic, _)| *topic).into_set();
+    let brokers = lagging.iter().map(|(_, id)| *id).into_set();
     let finding = Problem::in_tables(registry::UNDER_REPLICATED, &lagging.first()?.0.row.at)
         .with("count", u32_of(places.len()))
         .with("items", listed(&topics))
         .with("hosts", u32_of(brokers.len()))
         .with("brokers", listed(&brokers))
         .with_out_of_sync(Vec::from_iter(brokers), replicas.throttles_of(&topics));
-    Some(finding.in_parts(BTreeSet::from_iter(lagging.iter().map(subject))))
+    Some(finding.in_parts(lagging.iter().map(subject).into_set()))
 }
 
 pub fn subject_of_replica(broker: u32, (topic, partition): (&str, u32)) -> Subject {
@@ -238,7 +238,7 @@ fn partition_finding(
             replicas => replicas,
         }
     });
-    let brokers = BTreeSet::from_iter(absent);
+    let brokers = absent.into_set();
     let mut finding = problem
         .finding(&first.at)
         .in_parts(parts)

@@ -1,11 +1,10 @@
 //! Finds the settings of topics, and the defaults of brokers, that are dangerous whatever they were before.
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use orrery_measure::answer::{counted, then};
 use orrery_model::base::cast::u32_of;
-use orrery_model::base::collect::grouped;
+use orrery_model::base::collect::{Collect, grouped};
 use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
 
 use super::Input;
@@ -29,7 +28,7 @@ pub fn findings(
     let kind = registry::DANGEROUS_SETTING;
     let subject = |name: &str| Subject::of(Field::Topic, name).of_kind(kind);
     let rows = tables.groups.values().flat_map(|group| &group.offsets);
-    let read = BTreeSet::from_iter(rows.filter_map(|row| Some(&row.partition.as_ref()?.0)));
+    let read = rows.filter_map(|row| Some(&row.partition.as_ref()?.0)).into_set();
     let (mut found, offsets_name) = (Vec::new(), Arc::from(OFFSETS_TOPIC));
     let brokers = || extras.broker_settings.iter().flatten();
     let defaults = ["retention.ms", "unclean.leader.election.enable"].map(|field| {
@@ -82,8 +81,8 @@ pub fn findings(
         );
     }
     let findings = grouped(found).into_iter().filter_map(|((field, value), rows)| {
-        let topics = BTreeSet::from_iter(rows.iter().map(|(name, ..)| *name));
-        let ids = BTreeSet::from_iter(rows.iter().filter_map(|(.., id)| *id));
+        let topics = rows.iter().map(|(name, ..)| *name).into_set();
+        let ids = rows.iter().filter_map(|(.., id)| *id).into_set();
         let origin = counted(keys::TABLES_BROKER_DEFAULT, ids.len())
             .map(|text| text.with("items", listed(ids)));
         let finding = Problem::in_tables(kind, rows.first()?.1)

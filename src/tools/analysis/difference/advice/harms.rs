@@ -1,12 +1,10 @@
 //! Lists every kind of harm in a comparison, and gives each its steps.
 
-use std::collections::BTreeSet;
-
 use orrery_measure::answer::{
     Answer, Command, Harm, Step, Tone, Urgency, in_order_of_repair, then,
 };
 use orrery_model::base::cast::u32_of;
-use orrery_model::base::collect::grouped;
+use orrery_model::base::collect::{Collect, grouped};
 use orrery_model::base::messages::Message;
 
 use crate::detectors::changes::Regressions;
@@ -179,8 +177,7 @@ fn repair<'w>(problems: &[&Problem], all: impl Iterator<Item = &'w Problem>) -> 
         .filter(|problem| unsynced_broker(problem).is_some())
         .partition(|problem| matches!(problem.detail, Detail::KafkaBroker { .. }));
     let named = if absent.is_empty() { lagging } else { absent };
-    let unsynced =
-        Vec::from_iter(BTreeSet::from_iter(named.into_iter().filter_map(unsynced_broker)));
+    let unsynced = Vec::from_iter(named.into_iter().filter_map(unsynced_broker).into_set());
 
     let former = Vec::from_iter(problems.iter().flat_map(|problem| match &problem.detail {
         Detail::FormerReplicas(former) => former.clone(),

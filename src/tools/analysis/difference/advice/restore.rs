@@ -1,12 +1,11 @@
 //! Finds what the steps of a restore act on.
 
-use std::collections::BTreeSet;
 use std::fmt::Display;
 
 use orrery_input::tables::UNNAMED_GROUP;
 use orrery_measure::answer::{Answer, Command, ResetTo, Step};
 use orrery_model::base::cast::u32_of;
-use orrery_model::base::collect::grouped;
+use orrery_model::base::collect::{Collect, grouped};
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::{Key, Message};
 
@@ -33,7 +32,7 @@ pub fn steps(restore: &Restore, request: &Request, has_changed_pods: bool) -> Ve
     }
     let [recreated, truncated] =
         [Obstacle::TopicRecreated, Obstacle::LogTruncated].map(|reason| left_out(restore, reason));
-    let mut groups = BTreeSet::from_iter(restore.groups.iter().map(|group| &*group.id));
+    let mut groups = restore.groups.iter().map(|group| &*group.id).into_set();
     groups.extend(recreated.iter().chain(&truncated).map(|row| &*row.group_id));
     // Only topic ids tell for sure whether a topic was created again.
     let whole = match restore.has_topic_ids {

@@ -1,10 +1,8 @@
 //! The answer under the condition `worse`, whose conclusion is the first problem.
 
-use std::collections::BTreeSet;
-
 use orrery_measure::answer::{Amount, Answer, Metric, Stage, Tone, then};
 use orrery_model::base::cast::u32_of;
-use orrery_model::base::collect::grouped;
+use orrery_model::base::collect::{Collect, grouped};
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::first_few;
 
@@ -140,7 +138,7 @@ pub fn not_ready(worse: &Regressions) -> Answer {
 
 fn of_problem(worse: &Regressions, problem: &Problem) -> Answer {
     let peers = worse.with(problem.standing).filter(|other| other.kind == problem.kind);
-    let names = BTreeSet::from_iter(peers.clone().filter_map(|one| one.name.as_ref()));
+    let names = peers.clone().filter_map(|one| one.name.as_ref()).into_set();
     let conclusion = if names.len() > 1 && problem.standing == Standing::Worse {
         let several = Message::new(keys::WORSE_SEVERAL)
             .with("code", problem.kind.name)

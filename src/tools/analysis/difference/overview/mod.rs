@@ -3,12 +3,12 @@
 mod pair;
 mod panels;
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use orrery_input::copy::Extras;
 use orrery_measure::answer::{Answer, Diagnosed, GateStatus, Harm, Stage, Tone, Urgency, counted};
 use orrery_model::base::cast::u64_of;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::WallTime;
 use orrery_model::kaas::movement::Move;
@@ -142,7 +142,7 @@ impl Overview {
         if let Copies::Tables([before, after]) = copies.copies {
             let (before, after) = (Replicas::of(before, old), Replicas::of(after, new));
             let offline = before.partitions.iter().filter(|one| one.row.leader.is_none());
-            let known = BTreeSet::from_iter(offline.map(|one| one.place()));
+            let known = offline.map(|one| one.place()).into_set();
             blockages = Blockage::leaderless(&after, |one| !known.contains(&one.place()));
             statements.extend(brokers.map(|_| {
                 running(after.running.len(), after.brokers.union(&before.brokers).count())

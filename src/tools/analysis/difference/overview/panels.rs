@@ -7,7 +7,9 @@ use std::sync::Arc;
 use orrery_input::tables::{Offset, Tables};
 use orrery_input::volume::Volume;
 use orrery_measure::answer::{Stage, Tone};
+use orrery_model::base::collect::Collect;
 use orrery_model::base::names::shown;
+use orrery_model::base::sort::Sort;
 use orrery_model::kaas::assignment::Health;
 
 use super::Copies;
@@ -121,7 +123,7 @@ impl Source<'_> {
                 let rows = groups.map(|groups| groups.flat_map(|group| &group.offsets));
                 let mut rows = column(rows, topic, |row| row.lag);
                 let growth = |row: &Row| row.after.value?.checked_sub(row.before.value?);
-                rows.sort_by_key(|row| Reverse(growth(row)));
+                rows.order_by_key(|row| Reverse(growth(row)));
                 let least = rows.first().and_then(growth).unwrap_or(1).clamp(1, WAITING_MIN);
                 for row in
                     rows.iter_mut().filter(|row| growth(row).is_some_and(|rise| rise >= least))
@@ -143,21 +145,21 @@ impl Source<'_> {
             (Measure::Lags, Copies::Tables(pair @ [_, after])) => {
                 let lags = |id| pair.map(|tables| tables.groups.get(id)?.lag());
                 let mut rows = Vec::from_iter(after.groups.keys().map(|id| row(id, lags(id))));
-                rows.sort_by_key(|row| Reverse(row.after.value));
+                rows.order_by_key(|row| Reverse(row.after.value));
                 rows
             }
             (_, Copies::Volumes(_)) => return None,
         };
-        rows.sort_by_key(|row| (row.tone.is_none(), row.tone != Some(Tone::Error)));
+        rows.order_by_key(|row| (row.tone.is_none(), row.tone != Some(Tone::Error)));
         (!rows.is_empty()).then_some(Panel { measure, rows })
     }
 
     fn committed(&self, id: &str) -> Vec<Row> {
         let changes = self.offsets.lost.iter().chain(&self.offsets.reset);
         let changes = changes.filter(|change| &*change.group_id == id);
-        let harmed = BTreeSet::from_iter(changes.map(|change| (&*change.topic, change.partition)));
+        let harmed = changes.map(|change| (&*change.topic, change.partition)).into_set();
         let left_out = self.restore.left_out.iter().filter(|row| &*row.group_id == id);
-        let left_out = BTreeSet::from_iter(left_out.map(|row| (&*row.topic, row.partition)));
+        let left_out = left_out.map(|row| (&*row.topic, row.partition)).into_set();
         let may_have_skipped =
             self.offsets.has_lost(id) && self.restore.groups.iter().any(|group| &*group.id == id);
         let values = match self.copies {
@@ -183,16 +185,16 @@ impl Source<'_> {
     }
 
     fn brokers(&self, [old, new]: [BTreeMap<String, Cell>; 2]) -> Vec<Row> {
-        let blamed = BTreeMap::from_iter(self.worse.open().filter_map(blamed));
+        let blamed = self.worse.open().filter_map(blamed).into_map();
         let mut rows = Vec::new();
-        for id in BTreeSet::from_iter(old.keys().chain(new.keys())) {
+        for id in old.keys().chain(new.keys()).into_set() {
             let [before, mut after] =
                 [&old, &new].map(|all| all.get(id).copied().unwrap_or_default());
             after.state = blamed.get(id).copied().flatten().unwrap_or(after.state);
             let tone = blamed.get(id).map(|_| Tone::Warning);
             rows.push(Row { name: id.clone(), before, after, tone });
         }
-        rows.sort_by_key(|row| row.name.len());
+        rows.order_by_key(|row| row.name.len());
         rows
     }
 }
@@ -252,13 +254,13 @@ fn kaas_brokers(volume: &Volume) -> BTreeMap<String, Cell> {
         let value = volume.has_all_groups().then_some(count.into());
         (id.clone(), Cell { value, state })
     });
-    cells.collect()
+    cells.into_map()
 }
 
 fn kafka_brokers(tables: &Tables) -> BTreeMap<String, Cell> {
     let (rows, groups) = (tables.partitions().iter(), tables.groups.values());
     let online = rows.clone().filter(|row| row.leader.is_some());
-    let in_sync = BTreeSet::from_iter(online.flat_map(|row| &row.isr));
+    let in_sync = online.flat_map(|row| &row.isr).into_set();
     let counts = tally(groups.filter_map(|group| tables.coordinator_of(group)));
     let brokers = tables.whole_topic().map(|_| tables.brokers());
     let cells = brokers.into_iter().flatten().map(|id| {
@@ -271,7 +273,7 @@ fn kafka_brokers(tables: &Tables) -> BTreeMap<String, Cell> {
         let value = tables.has_all_groups.then_some(count.into());
         (kafka_name(id), Cell { value, state })
     });
-    cells.collect()
+    cells.into_map()
 }
 
 fn kafka_name(id: u32) -> String {

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use orrery_input::copy::Extras;
 use orrery_input::tables::Tables;
 use orrery_input::volume::{Content, Volume};
+use orrery_model::base::collect::Collect;
 
 type Partition = (Arc<str>, u32);
 
@@ -89,9 +90,9 @@ impl Counters {
     /// Without its file, a broker starts at block 0.
     fn add_producer_ids(&mut self, volume: &Volume, extras: &Extras) {
         let files = volume.producer_ids.iter();
-        let blocks = BTreeMap::from_iter(
-            files.map(|file| (&file.broker, file.content.loaded().map(|ids| ids.next_block))),
-        );
+        let blocks = files
+            .map(|file| (&file.broker, file.content.loaded().map(|ids| ids.next_block)))
+            .into_map();
         let has_all_files =
             volume.gaps().is_empty() && (extras.time.is_some() || !blocks.is_empty());
         for (id, &last) in &self.blocks {

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use orrery_input::copy::Extras;
 use orrery_input::tables::Tables;
+use orrery_model::base::collect::Collect;
 
 use super::progress::{MARKER_LAG, hides_owners};
 use crate::evidence::LAG_MIN;
@@ -122,7 +123,7 @@ impl Deletions {
                     self.backlogs.get(&key).map_or((committed, time_ms), |known| known.origin);
                 Some((key, Backlog { first: committed.max(*start), committed, time_ms, origin }))
             });
-        self.backlogs = backlogs.collect();
+        self.backlogs = backlogs.into_map();
     }
 
     /// The records that each group has lost in each topic, by the gravest proof.

@@ -14,6 +14,8 @@ use std::sync::Arc;
 use orrery_input::copy::Extras;
 use orrery_input::tables::Tables;
 use orrery_input::volume::{GroupFile, Volume};
+use orrery_model::base::collect::Collect;
+use orrery_model::base::sort::Sort;
 
 use super::counters::Counters;
 use super::deletions::Deletions;
@@ -160,7 +162,7 @@ impl OffsetHistory {
         }
         for (id, record) in &mut self.groups {
             let mut reading = read(id, record.is_streams);
-            reading.rows.sort_by_key(|(place, _)| *place);
+            reading.rows.order_by_key(|(place, _)| *place);
             record.record_known(&reading);
             record.record_new(&reading, self.has_step_started, &mut self.topics);
         }
@@ -214,7 +216,7 @@ impl OffsetHistory {
     /// `partial` has the groups of which the snapshot from before the step may lack offsets.
     pub(crate) fn offsets<'c>(&self, partial: impl Iterator<Item = &'c String>) -> OffsetDiff {
         let mut diff = OffsetDiff::default();
-        let mut unknown = BTreeSet::from_iter(partial.map(|id| Arc::from(id.as_str())));
+        let mut unknown = partial.map(|id| Arc::from(id.as_str())).into_set();
         for (id, record) in &self.groups {
             for known in &record.partitions {
                 let change = |after: Option<u64>| OffsetChange {
@@ -303,7 +305,7 @@ impl GroupOffsets {
         }
         self.partitions.reserve_exact(new.len());
         self.partitions.extend(new);
-        self.partitions.sort_by(|one, other| one.place().cmp(&other.place()));
+        self.partitions.order_by(|one, other| one.place().cmp(&other.place()));
     }
 
     fn lose_all(&mut self) {

@@ -4,6 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroUsize;
 use std::sync::Arc;
 
+use orrery_model::base::collect::Collect;
+
 use super::differences::Difference;
 use crate::evidence::replicas::{Partition, Replicas, State};
 
@@ -68,7 +70,7 @@ impl Interruptions {
             let own = pairs
                 .iter()
                 .filter(|[before, now]| (before.row.leader == now.row.leader) == is_kept);
-            BTreeSet::from_iter(own.filter_map(|[before, _]| before.row.leader))
+            own.filter_map(|[before, _]| before.row.leader).into_set()
         };
         let undisturbed = &leaders(true) - &leaders(false);
         for [before, now] in pairs {
@@ -77,7 +79,7 @@ impl Interruptions {
                 continue;
             }
             let stopped = passed_over.iter().filter(|id| before.row.isr.contains(id));
-            self.add_down(stopped.map(u32::to_string).collect());
+            self.add_down(stopped.map(u32::to_string).into_set());
             let in_sync = now.row.replicas.len() - passed_over.len();
             if let Some(state) = State::without_one_of(in_sync + 1, before.row.min_isr) {
                 self.add_outage(before, state);
@@ -88,8 +90,8 @@ impl Interruptions {
     /// Records who leads in the next snapshot. A broker that has yet to have its expected restart may still lose its partitions.
     pub fn add_leaders(&mut self, replicas: &Replicas) {
         let rows = replicas.partitions.iter().map(|one| &one.row);
-        let leading = BTreeSet::from_iter(rows.clone().filter_map(|row| row.leader));
-        let preferred = BTreeSet::from_iter(rows.filter_map(|row| row.replicas.first().copied()));
+        let leading = rows.clone().filter_map(|row| row.leader).into_set();
+        let preferred = rows.filter_map(|row| row.replicas.first().copied()).into_set();
         let may_restart =
             |id: &&u32| self.expected.is_some() && !self.restarted.contains(&id.to_string());
         let regained =

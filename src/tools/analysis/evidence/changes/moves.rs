@@ -7,6 +7,7 @@ use std::sync::Arc;
 
 use orrery_input::copy::Extras;
 use orrery_input::volume::Volume;
+use orrery_model::base::collect::Collect;
 use orrery_model::kaas::assignment::Assignment;
 use orrery_model::kaas::ownership::View;
 
@@ -36,10 +37,9 @@ impl Moves {
     ) {
         let Some(view) = view_of(volume) else { return };
         let blocks = volume.producer_ids.iter();
-        let blocks = BTreeMap::from_iter(
-            blocks
-                .filter_map(|file| Some((file.broker.clone(), file.content.loaded()?.next_block))),
-        );
+        let blocks = blocks
+            .filter_map(|file| Some((file.broker.clone(), file.content.loaded()?.next_block)))
+            .into_map();
         if let Some((old_view, old_extras)) = &self.last {
             let times = old_extras.time.zip(extras.time);
             let apart_ms = times.map(|(old, new)| new.unix_ms().abs_diff(old.unix_ms()));
@@ -87,7 +87,7 @@ fn without_partitions(old: &Assignment, new: &Assignment) -> BTreeSet<String> {
         return BTreeSet::new();
     }
     let rows = new.partitions.iter();
-    let epochs = BTreeMap::from_iter(rows.map(|row| ((&row.topic, row.partition), row.epoch)));
+    let epochs = rows.map(|row| ((&row.topic, row.partition), row.epoch)).into_map();
     let (mut left, mut stayed) = (BTreeSet::new(), BTreeSet::new());
     for row in &old.partitions {
         match epochs.get(&(&row.topic, row.partition)) {
@@ -96,7 +96,7 @@ fn without_partitions(old: &Assignment, new: &Assignment) -> BTreeSet<String> {
             None => {}
         }
     }
-    left.difference(&stayed).map(ToString::to_string).collect()
+    left.difference(&stayed).map(ToString::to_string).into_set()
 }
 
 /// The brokers that may have restarted. One that starts takes a new block of producer ids, and causes a new assignment.

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use orrery_model::base::cast::u32_of;
+use orrery_model::base::collect::Collect;
 use serde::{Serialize, Serializer};
 
 use crate::ignore::{Field, Ignore, Subject};
@@ -46,7 +47,7 @@ pub struct OffsetChange {
 impl OffsetDiff {
     /// The groups with an offset that is gone or lower.
     pub(crate) fn harmed(&self) -> BTreeSet<&str> {
-        groups_of(&self.lost).chain(groups_of(&self.reset)).collect()
+        groups_of(&self.lost).chain(groups_of(&self.reset)).into_set()
     }
 
     /// Whether the group has lost an offset, exempt or not.

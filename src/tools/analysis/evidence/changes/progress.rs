@@ -4,11 +4,12 @@
 //! arrive, so it tells a group that commits rarely from one that has stopped.
 
 use std::cell::OnceCell;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::iter::Sum;
 use std::sync::Arc;
 
 use orrery_input::tables::{Group, Offset, Tables};
+use orrery_model::base::collect::Collect;
 
 use crate::wording::listed_partitions;
 
@@ -134,7 +135,7 @@ impl<'g> Rows<'g> {
     pub fn like(&self, index: usize, other: &Offset) -> Option<&'g Offset> {
         let same = self.rows.get(index).filter(|row| row.partition == other.partition);
         same.or_else(|| {
-            let all = || self.rows.iter().map(|row| (row.partition.as_ref(), row)).collect();
+            let all = || self.rows.iter().map(|row| (row.partition.as_ref(), row)).into_map();
             let by_partition = self.by_partition.get_or_init(all);
             by_partition.get(&other.partition.as_ref()).copied()
         })
@@ -187,8 +188,7 @@ pub(crate) fn flow(changes: &[&Change<'_>]) -> Flow {
 
 /// The first few partitions, as Kafka names them.
 pub(crate) fn names(changes: &[&Change<'_>]) -> String {
-    let sorted =
-        BTreeSet::from_iter(changes.iter().map(|change| (&**change.topic, change.partition)));
+    let sorted = changes.iter().map(|change| (&**change.topic, change.partition)).into_set();
     listed_partitions(sorted)
 }
 

@@ -1,10 +1,11 @@
 //! What one snapshot shows of a group's committed offsets, and what it may lack.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use orrery_input::copy::Extras;
 use orrery_input::tables::{Group, Location, Offset, Tables};
 use orrery_input::volume::{Content, Volume};
+use orrery_model::base::collect::Collect;
 
 use super::progress::GroupPair;
 
@@ -198,7 +199,7 @@ pub(crate) fn cut_group<'t>(before: &'t Tables, after: &Tables) -> Option<&'t St
         let most = produced.entry(change.topic).or_default();
         *most = change.flow().produced.max(*most);
     }
-    let known = BTreeSet::from_iter(old.offsets.iter().map(|row| &row.partition));
+    let known = old.offsets.iter().map(|row| &row.partition).into_set();
     let is_added = |row: &Offset| {
         let most = row.partition.as_ref().and_then(|(topic, _)| produced.get(topic));
         most.is_some_and(|most| row.end.is_none_or(|end| end <= *most))

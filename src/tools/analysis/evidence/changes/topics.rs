@@ -6,6 +6,7 @@ use std::sync::Arc;
 use orrery_input::copy::Extras;
 use orrery_input::tables::Tables;
 use orrery_measure::answer::Source;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::assignment::Assignment;
 
@@ -23,7 +24,7 @@ pub fn deleted_in_kaas(assignments: [&Assignment; 2]) -> BTreeSet<Arc<str>> {
     });
     let count = |topic| new.get(topic).map_or(0, BTreeSet::len);
     let deleted = old.iter().filter(|(topic, own)| count(*topic) < own.len());
-    deleted.map(|(topic, _)| Arc::from(*topic)).collect()
+    deleted.map(|(topic, _)| Arc::from(*topic)).into_set()
 }
 
 #[derive(Default)]

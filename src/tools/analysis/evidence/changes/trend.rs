@@ -1,11 +1,11 @@
 //! How a group's lag has changed between two descriptions.
 
 use std::cmp::Reverse;
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use orrery_input::tables::Group;
 use orrery_model::base::cast::u32_of;
+use orrery_model::base::collect::Collect;
 use serde::Serialize;
 
 use super::progress::{
@@ -147,7 +147,7 @@ impl GroupLag {
         let had_owner = || old.offsets.iter().any(|row| row.member.is_some());
 
         // A topic without an owner in either table may be a former subscription, whose lag only grows.
-        let topics = BTreeSet::from_iter([old, new].into_iter().flat_map(owned_topics));
+        let topics = [old, new].into_iter().flat_map(owned_topics).into_set();
         let mut judged = Vec::from_iter(&pair.changes);
         if !topics.is_empty() {
             judged.retain(|change| change.consumed != 0 || topics.contains(change.topic));

@@ -1,11 +1,10 @@
 //! Selects the remedies that carry out a plan.
 
-use std::collections::BTreeSet;
-
 use orrery_measure::answer::{BrokerAction, Election, System};
 use orrery_measure::plan::action::StepKind;
 use orrery_measure::plan::{Load, Plan};
 use orrery_model::base::cast::u32_of;
+use orrery_model::base::collect::Collect;
 
 use crate::detectors::kafka::controllers;
 use crate::ignore::{Field, Subject};
@@ -87,7 +86,7 @@ pub(super) fn scaled_to(plan: &Plan, facts: &Facts) -> Option<u32> {
     let scales = kinds().all(|kind| matches!(kind, StepKind::Add))
         || kinds().all(|kind| matches!(kind, StepKind::Remove));
     let listed = plan.steps.last()?.load.iter().filter(|load| load.is_listed);
-    let listed = BTreeSet::from_iter(listed.map(|load| &*load.broker));
+    let listed = listed.map(|load| &*load.broker).into_set();
     let is_numbered = (0..listed.len()).all(|ordinal| listed.contains(&*format!("kaas-{ordinal}")));
     (facts.system == System::Kaas && scales && is_numbered).then(|| u32_of(listed.len()))
 }

@@ -1,9 +1,8 @@
 //! The damaged files of kaas that a plan would make a broker read.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use orrery_input::volume::RunningVersion;
 use orrery_model::base::cast::u32_of;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::first_few;
@@ -38,10 +37,10 @@ impl Damage {
         Self {
             is_silent: !version.surely(|kaas| kaas.loads_on_use)
                 || offsets.iter().any(|one| one.kind != OFFSETS_FILE_REFUSED),
-            offsets: Vec::from_iter(BTreeMap::from_iter(fixes)),
-            brokers: Vec::from_iter(BTreeSet::from_iter(
-                blocks.iter().filter_map(|one| Some(one.broker()?.to_owned())),
-            )),
+            offsets: Vec::from_iter(fixes.into_map()),
+            brokers: Vec::from_iter(
+                blocks.iter().filter_map(|one| Some(one.broker()?.to_owned())).into_set(),
+            ),
         }
     }
 

@@ -1,12 +1,12 @@
 //! Assesses a plan for kaas.
 
 use std::cell::LazyCell;
-use std::collections::BTreeSet;
 
 use orrery_measure::answer::{Answer, Election, then};
 use orrery_measure::plan::action::StepKind;
 use orrery_measure::plan::{Change, Plan, ShutdownMode};
 use orrery_model::base::cast::u32_of;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Message;
 use orrery_model::sim::Progress;
 
@@ -121,7 +121,7 @@ impl<'a> PlanInputs<'a> {
             .iter()
             .filter(|one| one.kind.is_like(registry::GROUP_ID_IS_A_PATH))
             .filter(|one| !refuses || one.kind != registry::GROUP_ID_TOO_LONG);
-        let ids = Vec::from_iter(BTreeSet::from_iter(unstored.clone().filter_map(Problem::group)));
+        let ids = Vec::from_iter(unstored.clone().filter_map(Problem::group).into_set());
         let fact = listing(keys::PLAN_UNSTORED, &ids).filter(|_| plan.moves > 0);
         let mut all = Vec::from_iter(
             unstored
@@ -132,7 +132,7 @@ impl<'a> PlanInputs<'a> {
             .iter()
             .copied()
             .filter(|id| !self.start.accepted.contains(*id) && !facts.exposed.is_empty());
-        let running = BTreeSet::from_iter(self.awaited(plan, facts).chain(unseen));
+        let running = self.awaited(plan, facts).chain(unseen).into_set();
         // With the user's own command, any running group may move.
         let exposed =
             match facts.exposed.is_empty() {
@@ -208,13 +208,10 @@ impl<'a> PlanInputs<'a> {
     /// Tells whether the changes make a broker read the damaged file of a problem. A restart can move any group.
     fn reads_damaged_file(&self, plan: &'a Plan, facts: &'a Facts) -> impl Fn(&&Problem) -> bool {
         let moved = LazyCell::new(|| {
-            BTreeSet::from_iter(
-                plan.steps.iter().flat_map(|step| &step.moved).map(|moved| &*moved.group_id),
-            )
+            plan.steps.iter().flat_map(|step| &step.moved).map(|moved| &*moved.group_id).into_set()
         });
-        let started = BTreeSet::from_iter(
-            facts.starts(plan).flat_map(|step| &step.brokers).map(String::as_str),
-        );
+        let started =
+            facts.starts(plan).flat_map(|step| &step.brokers).map(String::as_str).into_set();
         move |one| {
             one.kind.has_unloadable_offsets()
                 && (facts.has_restart || one.group().is_some_and(|id| moved.contains(id)))

@@ -1,9 +1,8 @@
 //! What the state of the cluster, or a gap in the snapshot, adds to the answer of a plan.
 
-use std::collections::BTreeSet;
-
 use orrery_measure::answer::{GateStatus, Harm, System, Urgency};
 use orrery_model::base::cast::u32_of;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Message;
 
 use super::{Assessment, READINESS};
@@ -96,7 +95,7 @@ impl Assessment<'_> {
         let others = self.existing.iter().filter(|one| {
             one.kind.severity != Severity::Info && status_of(one, READINESS) == GateStatus::Passed
         });
-        let names = BTreeSet::from_iter(others.clone().map(|one| one.kind.name));
+        let names = others.clone().map(|one| one.kind.name).into_set();
         let is_pressing = others.clone().any(|one| one.kind.urgency <= Urgency::ActSoon);
         Some((Message::new(keys::PLAN_OTHER_PROBLEMS).naming("items", listed(names))?, is_pressing))
     }

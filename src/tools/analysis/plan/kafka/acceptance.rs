@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use orrery_model::base::collect::Collect;
+
 use super::KafkaPlanner;
 use super::availability::{self, FailureSeverity};
 use super::leadership::Leadership;
@@ -19,7 +21,7 @@ pub(super) fn too_few_replicas(topic: &str) -> Subject {
 
 pub(super) fn accepted_conditions(replicas: &Replicas, ignore: &mut Ignore) -> BTreeSet<Subject> {
     let weak = replicas.partitions.iter().filter(|one| one.in_any_restart().is_some());
-    let mut all = BTreeSet::from_iter(weak.map(|one| too_few_replicas(&one.topic)));
+    let mut all = weak.map(|one| too_few_replicas(&one.topic)).into_set();
     let codes = [
         registry::TOO_FEW_CONTROLLERS.name,
         registry::REPLICAS_LEFT.name,

@@ -1,13 +1,12 @@
 //! Assesses a plan for Apache Kafka.
 
-use std::collections::BTreeSet;
-
 use orrery_input::volume::RunningVersion;
 use orrery_measure::answer::{Election, Harm, System, counted, sentence, then};
 use orrery_model::base::cast::u32_of;
-use orrery_model::base::collect::grouped;
+use orrery_model::base::collect::{Collect, grouped};
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::first_few;
+use orrery_model::base::sort::Sort;
 
 use super::availability::{Cause, FailureSeverity, Unavailable};
 use super::quorum::{QuorumLoss, VotersLeft};
@@ -170,7 +169,7 @@ impl KafkaPlanner<'_> {
         let mut in_turns = Vec::from_iter(
             [offline, below].into_iter().flat_map(|own| own.into_iter().enumerate()),
         );
-        in_turns.sort_by_key(|(turn, _)| *turn);
+        in_turns.order_by_key(|(turn, _)| *turn);
         [
             lost,
             Vec::from_iter(outage.or(unwritable)),
@@ -252,7 +251,7 @@ impl Prediction {
         };
         let problem = |(action, own): (_, Vec<&Unavailable>)| {
             let is_veto = own.iter().any(|one| one.severity >= FailureSeverity::Veto);
-            let topics = BTreeSet::from_iter(own.iter().map(|one| one.topic.clone()));
+            let topics = own.iter().map(|one| one.topic.clone()).into_set();
             let problem = match is_veto {
                 true => Problem::of(kind, Standing::Foreseen, fact(state, (action, own))).about([]),
                 false => Problem::of(

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use orrery_input::tables::OffsetsPartition;
+use orrery_model::base::collect::Collect;
 use serde::Serialize;
 
 use super::leadership::Leadership;
@@ -59,7 +60,7 @@ pub(super) fn causes(
     worse: &[Unavailable],
 ) -> BTreeSet<Cause> {
     let vetoes = worse.iter().filter(|one| one.severity >= FailureSeverity::Veto);
-    let vetoes = BTreeSet::from_iter(vetoes.map(|one| (&*one.topic, one.partition)));
+    let vetoes = vetoes.map(|one| (&*one.topic, one.partition)).into_set();
     let mut causes = BTreeSet::new();
     for (first, row) in replicas.partitions.iter().zip(&all.partitions) {
         if !(first.holds_offsets() && row.is_unwritable() || vetoes.contains(&first.place())) {

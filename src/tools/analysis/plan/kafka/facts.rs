@@ -1,10 +1,9 @@
 //! The facts about a plan for Apache Kafka.
 
-use std::collections::BTreeSet;
-
 use orrery_measure::answer::sentence;
 use orrery_measure::plan::{Consumers, Plan};
 use orrery_model::base::cast::u32_of;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 
@@ -109,15 +108,16 @@ impl KafkaPlanner<'_> {
     }
 
     fn assumptions(&self, plan: &Plan, consumers: Consumers) -> impl Iterator<Item = Message> {
-        let actions = BTreeSet::from_iter(self.steps.iter().map(|step| step.action))
-            .into_iter()
-            .map(|action| match action {
-                Action::Shutdown => keys::TABLES_PLAN_SHUTDOWN,
-                Action::Kill => keys::TABLES_PLAN_KILL,
-                Action::Demote => keys::TABLES_PLAN_DEMOTE,
-                Action::Start => keys::TABLES_PLAN_START,
-                Action::Add => keys::TABLES_PLAN_ADD,
-                Action::Remove => keys::TABLES_PLAN_REMOVE,
+        let actions =
+            self.steps.iter().map(|step| step.action).into_set().into_iter().map(|action| {
+                match action {
+                    Action::Shutdown => keys::TABLES_PLAN_SHUTDOWN,
+                    Action::Kill => keys::TABLES_PLAN_KILL,
+                    Action::Demote => keys::TABLES_PLAN_DEMOTE,
+                    Action::Start => keys::TABLES_PLAN_START,
+                    Action::Add => keys::TABLES_PLAN_ADD,
+                    Action::Remove => keys::TABLES_PLAN_REMOVE,
+                }
             });
         let consumers = Message::new(keys::TABLES_PLAN_CONSUMERS)
             .with("count", consumers.count)

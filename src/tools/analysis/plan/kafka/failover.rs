@@ -1,10 +1,11 @@
 //! Simulates one consumer through each kind of leader change. A Kafka group keeps its members when
 //! its coordinator moves, so its consumers recover independently of each other.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use orrery_measure::plan::failover::{Consumers, run_until_rejoined};
 use orrery_measure::plan::impact::{ErrorCount, Impact};
+use orrery_model::base::collect::Collect;
 use orrery_model::base::error::ModelError;
 use orrery_model::base::time::Millis;
 use orrery_model::client::{self, Settings, State};
@@ -34,7 +35,7 @@ impl Estimates {
         progress: &P,
     ) -> Result<Self, P::Error> {
         let mut estimates = BTreeMap::new();
-        for action in actions.collect::<BTreeSet<_>>() {
+        for action in actions.into_set() {
             estimates.insert(action, failover(action, consumers, progress).await?);
         }
         Ok(Self(estimates))

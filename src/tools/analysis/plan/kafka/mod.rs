@@ -20,6 +20,7 @@ use orrery_measure::arguments::ArgumentError;
 use orrery_measure::plan::impact::Impact;
 use orrery_measure::plan::{Active, Load, Plan, PlanStep};
 use orrery_model::base::cast::{u32_of, usize_of};
+use orrery_model::base::collect::Collect;
 use orrery_model::base::error::ModelError;
 use orrery_model::base::json::Json;
 use orrery_model::base::messages::Message;
@@ -118,7 +119,7 @@ impl<'t> KafkaPlanner<'t> {
             return Err(gap.into());
         }
         let replicas = Replicas::of(tables, extras);
-        let mut brokers = replicas.brokers.iter().map(u32::to_string).collect();
+        let mut brokers = replicas.brokers.iter().map(u32::to_string).into_set();
         let changes = changes_for_brokers(changes, &mut brokers)?;
         let leader = Controllers::of(extras).map(|all| all.leader);
         let steps = steps::expand(Leadership::of(tables, &replicas, &[], 0), &changes, leader)?;
@@ -245,7 +246,7 @@ impl<'t> KafkaPlanner<'t> {
         prediction.readers = readers(self.tables, &prediction.worst().1);
         let plan = &mut prediction.plan;
         let touched = plan.steps.iter().flat_map(|step| &step.moved).map(|moved| &moved.group_id);
-        plan.touched = u32_of(touched.collect::<BTreeSet<_>>().len());
+        plan.touched = u32_of(touched.into_set().len());
         plan.moved = moves(&handovers(&start, &state), &groups).map(|(_, moved)| moved).collect();
         Ok(prediction)
     }
@@ -253,7 +254,7 @@ impl<'t> KafkaPlanner<'t> {
     /// A group is active unless a table shows that it is empty and the options do not name it.
     fn groups(&self, options: &PlanOptions) -> Vec<PlannedGroup> {
         let listed: BTreeSet<&str> = match &options.active {
-            Active::These(ids) => ids.iter().map(|id| &**id).collect(),
+            Active::These(ids) => ids.iter().map(|id| &**id).into_set(),
             _ => BTreeSet::new(),
         };
         let mut ids = listed.clone();
@@ -312,7 +313,7 @@ impl Prediction {
         let all = all.filter(|one| one.severity > FailureSeverity::None);
         let worst = all.clone().map(|one| one.severity).fold(FailureSeverity::None, Ord::max);
         let topics = all.filter(|one| one.severity == worst).map(|one| &*one.topic);
-        (worst, topics.collect())
+        (worst, topics.into_set())
     }
 
     fn add(
@@ -376,7 +377,7 @@ fn handovers(before: &Leadership, after: &Leadership) -> BTreeMap<usize, Arc<Han
         };
         (usize_of(new.index), Arc::new(handover))
     });
-    changed.collect()
+    changed.into_map()
 }
 
 fn moves<'g>(

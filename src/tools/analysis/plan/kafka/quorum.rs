@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use orrery_measure::answer::{System, sentence};
 use orrery_model::base::cast::u32_of;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Message;
 
 use super::leadership::Action;
@@ -105,7 +106,7 @@ pub(super) struct VotersLeft {
 impl VotersLeft {
     pub fn find(before: &Controllers, steps: &[Step]) -> Option<Self> {
         let removals = steps.iter().filter(|step| step.action == Action::Remove);
-        let removed = BTreeSet::from_iter(removals.flat_map(|step| &step.brokers).copied());
+        let removed = removals.flat_map(|step| &step.brokers).copied().into_set();
         let ids = &removed & &before.voters;
         (!ids.is_empty()).then(|| Self { ids, before: before.clone() })
     }

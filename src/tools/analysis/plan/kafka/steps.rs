@@ -8,6 +8,7 @@ use orrery_model::base::cast::{u32_of, usize_of};
 use orrery_model::base::error::ModelError;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::split_number;
+use orrery_model::base::sort::Sort;
 
 use super::leadership::{Action, Leadership};
 use crate::keys;
@@ -79,7 +80,7 @@ fn steps_of(
             let ids: Vec<u32> = match restart {
                 BrokerSelection::All(_) => {
                     let mut ids = Vec::from_iter(state.running.iter().rev().copied());
-                    ids.sort_by_key(|id| Some(*id) == controller);
+                    ids.order_by_key(|id| Some(*id) == controller);
                     ids
                 }
                 BrokerSelection::These(names) => {

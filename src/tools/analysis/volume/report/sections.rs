@@ -5,6 +5,8 @@ use std::collections::BTreeMap;
 use orrery_input::copy::Extras;
 use orrery_input::volume::{GroupFile, Volume};
 use orrery_model::base::cast::u32_of;
+use orrery_model::base::collect::Collect;
+use orrery_model::base::sort::Sort;
 use orrery_model::kaas::offsets::OffsetsFile;
 use orrery_model::kaas::ownership::{Tier, View};
 use orrery_model::protocol::rules::Divisor;
@@ -90,7 +92,7 @@ pub(super) fn transaction_reports(
             });
         }
     }
-    reports.sort_by(|left, right| {
+    reports.order_by(|left, right| {
         (&left.transactional_id, left.slot).cmp(&(&right.transactional_id, right.slot))
     });
     reports
@@ -110,7 +112,7 @@ pub(super) fn broker_reports(
     debug_assert_eq!(view.brokers().divisor(), Divisor::FullBrokerSet);
     // If a broker is listed more than once, the last record wins.
     let rows = view.assignment().brokers.iter();
-    let rows: BTreeMap<&str, _> = rows.map(|row| (row.id.as_str(), row)).collect();
+    let rows: BTreeMap<&str, _> = rows.map(|row| (row.id.as_str(), row)).into_map();
     let mut reports = Vec::new();
     for (slot, id) in (0..).zip(view.brokers().ids()) {
         let Some(row) = rows.get(id.as_str()) else {

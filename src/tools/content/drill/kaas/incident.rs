@@ -1,6 +1,7 @@
 //! The five incidents, as steps of a scenario.
 
 use orrery_model::base::messages::{Key, Message};
+use orrery_model::base::sort::Sort;
 use orrery_model::base::time::Millis;
 use orrery_model::protocol::version::Version;
 use orrery_scenario::{self as scenario, ParseOptions, Playback};
@@ -102,7 +103,7 @@ pub(super) const ALL: [Incident; 5] = [
 impl Incident {
     pub fn steps(&self) -> Vec<Value> {
         let mut steps = [(self.fault)(), start(0, CONSUMERS)].concat();
-        steps.sort_by_key(|step| step["at"].as_u64());
+        steps.order_by_key(|step| step["at"].as_u64());
         steps
     }
 }

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_input::log::Signal::{CoordinatorFound, GroupLoaded, GroupUnloaded, Moved};
 use orrery_input::log::{Field, Signal};
+use orrery_model::base::collect::Collect;
 
 use super::episode::ELECTION_MS;
 use crate::group::{Cluster, Group};
@@ -54,7 +55,7 @@ fn emptiness(group: &Group<'_>) -> BTreeMap<usize, bool> {
         };
         has_changed.then_some((line.id, members.is_empty()))
     });
-    states.collect()
+    states.into_map()
 }
 
 /// The lines in which a consumer finds another coordinator than it had.

@@ -15,6 +15,7 @@ use orrery_input::log::Signal::{
     self, CoordinatorDown, CoordinatorLost, Loading, NotAvailable, NotCoordinator, PartitionLoaded,
     Redirected, WriteFailed,
 };
+use orrery_model::base::sort::Sort;
 
 pub(super) use self::episode::PAUSE_MS;
 pub(crate) use self::episode::is_partition_fault;
@@ -43,7 +44,7 @@ pub(super) fn apply<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
     entries.retain(is_partition_fault);
     entries.extend(group.open(ERRORS));
     entries.extend(handover::lines(group, cluster));
-    entries.sort_by_key(|entry| entry.id);
+    entries.order_by_key(|entry| entry.id);
     let mut brief = Vec::new();
     let runs: Vec<_> = entries.chunk_by(|one, next| continues(one, next, group)).collect();
     for entries in runs {

@@ -2,6 +2,7 @@
 //! `NOT_COORDINATOR` alone.
 
 use orrery_input::log::Signal::{self, CoordinatorLost, GroupLoaded, NotCoordinator, Redirected};
+use orrery_model::base::sort::Sort;
 
 use super::episode::{BRIEF_MS, ELECTION_MS, Episode, LOSSES_MIN, MOVES, OUTAGE_MS};
 use super::unreachable::{timed_out, was_running};
@@ -32,7 +33,7 @@ impl<'a> Episode<'_, 'a> {
         let is_silent = target.is_some() && unanswered.iter().any(|line| was_running(line, group));
         unanswered.retain(|line| is_silent || self.first.at - line.at <= BRIEF_MS);
         evidence.extend(unanswered);
-        evidence.sort_by_key(|line| line.id);
+        evidence.order_by_key(|line| line.id);
         let summary = match (target, confidence) {
             _ if is_silent => keys::MOVED_FROM_SILENT,
             (Some(_), _) => keys::MOVED_TO,

@@ -6,6 +6,7 @@ use orrery_input::log::Signal::{
     WriteFailed,
 };
 use orrery_input::log::{Kind, Program, Signal};
+use orrery_model::base::sort::Sort;
 
 use super::episode::{BRIEF_MS, ELECTION_MS, Episode, LOSSES_MIN, MOVES, OUTAGE_MS};
 use crate::Confidence::{High, Low, Medium};
@@ -49,7 +50,7 @@ impl<'a> Episode<'_, 'a> {
         let is_silent = !is_lasting && !self.index.has(&[CoordinatorDown]);
         if is_silent {
             evidence.extend(self.unanswered_requests(group)?);
-            evidence.sort_by_key(|line| line.id);
+            evidence.order_by_key(|line| line.id);
         }
         let was_connected = self.index.has(&[CoordinatorLost])
             || group.index.previous(WORKING, &self.first).is_some();

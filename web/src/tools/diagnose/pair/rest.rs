@@ -5,6 +5,7 @@ use orrery_measure::answer::{Layout, Tone};
 use orrery_model::base::doc::Block;
 use orrery_model::base::markdown;
 use orrery_model::base::messages::Message;
+use orrery_model::base::sort::Sort;
 use yew::prelude::*;
 
 use crate::app::messages::{keys, locale, say, t, tell};
@@ -38,7 +39,7 @@ pub fn lines(overview: &Same<Overview>) -> Html {
         (statement.tone, tell(&statement.title), first, body.unwrap_or_default())
     });
     let mut all = Vec::from_iter(tables.chain(statements));
-    all.sort_by_key(|(tone, ..)| *tone as u8);
+    all.order_by_key(|(tone, ..)| *tone as u8);
     html! { for (tone, title, detail, body) in all { { line(tone, title, detail, body) } } }
 }
 

@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 
 use orrery_figure::Frame;
+use orrery_model::base::sort::Sort;
 use orrery_pictures::described::draw_described;
 use yew::prelude::*;
 
@@ -39,7 +40,7 @@ pub fn DescribedGroup(GroupProps { opened, selected }: &GroupProps) -> Html {
         // The lag of a group that was stopped is no problem by itself.
         let is_stopped =
             |id: &String| opened.tables.groups.get(id).is_some_and(|group| group.is_stopped());
-        groups.sort_by_key(|(id, lag)| (is_stopped(id), Reverse(*lag)));
+        groups.order_by_key(|(id, lag)| (is_stopped(id), Reverse(*lag)));
         groups.truncate(GROUPS_MAX);
         groups
     });

@@ -3,6 +3,7 @@
 use orrery_analysis::plan::Forecast;
 use orrery_measure::plan::Plan;
 use orrery_model::base::names::natural_key;
+use orrery_model::base::sort::Sort as _;
 use orrery_model::kaas::movement::Move;
 use yew::prelude::*;
 
@@ -84,11 +85,11 @@ fn rows(plan: &Plan, only: Option<usize>, search: &str, (column, descending): So
     let mut rows: Vec<Row> = rows.collect();
     match column {
         0 => {}
-        1 => rows.sort_by_cached_key(|(_, moved)| natural_key(&moved.group_id)),
-        2 => rows.sort_by_cached_key(|(_, moved)| {
+        1 => rows.order_by_cached_key(|(_, moved)| natural_key(&moved.group_id)),
+        2 => rows.order_by_cached_key(|(_, moved)| {
             [&moved.from, &moved.to].map(|id| id.as_deref().map(natural_key))
         }),
-        _ => rows.sort_by_key(|(_, moved)| moved.reason.key.id),
+        _ => rows.order_by_key(|(_, moved)| moved.reason.key.id),
     }
     if descending {
         rows.reverse();

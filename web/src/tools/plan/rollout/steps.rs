@@ -8,6 +8,7 @@ use orrery_measure::plan::impact::{Amount, Impact};
 use orrery_measure::plan::{Load, Plan, PlanStep};
 use orrery_model::base::messages::grouped;
 use orrery_model::base::names::natural_key;
+use orrery_model::base::sort::Sort;
 use yew::prelude::*;
 
 use crate::app::messages::{Key, keys, t, tell};
@@ -111,7 +112,7 @@ pub fn brokers(plan: &Plan) -> Vec<(&str, bool)> {
         *brokers.entry(&load.broker).or_default() |= load.is_listed;
     }
     let mut brokers = Vec::from_iter(brokers);
-    brokers.sort_by_cached_key(|(id, _)| natural_key(id));
+    brokers.order_by_cached_key(|(id, _)| natural_key(id));
     brokers
 }
 

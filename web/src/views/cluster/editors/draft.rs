@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use orrery_model::base::json::{JsonError, Pos};
+use orrery_model::base::sort::Sort;
 use orrery_model::kaas::cluster::ASSIGNMENT;
 use orrery_model::protocol::rules::Rules;
 use orrery_session::AssignmentCheck;
@@ -88,7 +89,7 @@ impl AssignmentText {
 fn notes(text: &str, design: Rules) -> Vec<Note> {
     match lint(text, &design) {
         Ok(mut findings) => {
-            findings.sort_by_key(|finding| {
+            findings.order_by_key(|finding| {
                 (finding.kind.severity != Severity::Error, finding.kind.severity == Severity::Info)
             });
             let notes = findings.iter().filter_map(|finding| {

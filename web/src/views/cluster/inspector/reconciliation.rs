@@ -1,5 +1,6 @@
 //! A KIP-848 group at its coordinator: epochs, member states, and current against target assignment.
 
+use orrery_model::base::sort::Sort;
 use orrery_model::protocol::api::consumer_group::{
     DescribedConsumer, DescribedConsumerGroup, GroupType, TopicPartitions,
 };
@@ -24,7 +25,7 @@ pub fn Assignment(subject: &Subject) -> Html {
     let names_topics = subject.system().cluster().partition_counts().len() > 1;
     let mut members: Vec<_> = group.members.iter().collect();
     if members.len() > ASSIGNMENTS_MAX {
-        members.sort_by_cached_key(|member| MemberProgress::of(member, &group));
+        members.order_by_cached_key(|member| MemberProgress::of(member, &group));
     }
     let epochs = say(keys::PROTOCOL_EPOCHS)
         .arg("group", group.group_epoch)

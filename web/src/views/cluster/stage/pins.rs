@@ -1,5 +1,6 @@
 //! The items of the menus that add, move and remove pins.
 
+use orrery_model::base::sort::Sort;
 use orrery_session::{Edit, SceneBroker, SceneGroup};
 use yew::prelude::*;
 
@@ -84,7 +85,7 @@ fn listed(
     mut groups: Vec<&SceneGroup>,
     item: impl Fn(&SceneGroup) -> Html,
 ) -> Html {
-    groups.sort_by_key(|group| Some(&group.id) != file.followed.as_ref());
+    groups.order_by_key(|group| Some(&group.id) != file.followed.as_ref());
     let others = groups.len().saturating_sub(GROUPS_MAX);
     html! {
         <>

@@ -2,6 +2,7 @@
 
 use orrery_figure::cluster::{decided_by, risk_label};
 use orrery_model::base::names::natural_key;
+use orrery_model::base::sort::Sort as _;
 use orrery_scenario::Flavor;
 use orrery_session::{Decider, Run, SceneGroup};
 use yew::prelude::*;
@@ -57,7 +58,7 @@ pub fn GroupTable(props: &GroupDisplay) -> Html {
 /// The indexes of the matching groups. Empty cells sort last.
 fn sorted(run: &Run, matches: &[bool], (column, descending): Sort) -> Vec<usize> {
     let mut rows: Vec<usize> = (0..matches.len()).filter(|index| matches[*index]).collect();
-    rows.sort_by_cached_key(|index| {
+    rows.order_by_cached_key(|index| {
         let group = &run.scene().groups[*index];
         // Apache Kafka has no column for the cause of a move.
         let skipped = usize::from(run.flavor() == Flavor::Kafka && column >= CAUSE_COLUMN);

@@ -22,7 +22,7 @@ use std::sync::Arc;
 
 use orrery_measure::answer::then;
 use orrery_model::base::cast::u32_of;
-use orrery_model::base::collect::grouped;
+use orrery_model::base::collect::{Collect, grouped};
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::WallTime;
 
@@ -138,7 +138,7 @@ impl Comparison<'_> {
     }
 
     fn keeps_each<K: Ord + AsRef<str>>(&mut self, [old, new]: &[BTreeMap<K, String>; 2]) {
-        for field in BTreeSet::from_iter(old.keys().chain(new.keys())) {
+        for field in old.keys().chain(new.keys()).into_set() {
             self.keeps(field.as_ref(), [old.get(field), new.get(field)]);
         }
     }
@@ -168,7 +168,7 @@ impl Comparison<'_> {
 
 /// Adds those of the `earlier` differences that the last snapshot no longer has.
 pub fn with_undone(mut last: Vec<Difference>, earlier: &BTreeSet<Difference>) -> Vec<Difference> {
-    let lasting = BTreeSet::from_iter(last.iter().filter(|one| one.is_setting()).cloned());
+    let lasting = last.iter().filter(|one| one.is_setting()).cloned().into_set();
     last.extend(
         earlier
             .difference(&lasting)

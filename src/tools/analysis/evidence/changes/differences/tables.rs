@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use orrery_input::copy::Extras;
 use orrery_input::tables::{Group, OffsetsPartition, OffsetsTopic, Quorum, Tables};
+use orrery_model::base::collect::Collect;
 use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
 
 use super::{Change, Difference, Owner, joined};
@@ -111,10 +112,10 @@ fn of_quorum(
     }
     let [known, nodes] = quorums.map(|Quorum { at: _, voters, observers }| {
         let all = voters.iter().chain(observers.iter().map(|(id, node)| (id, node)));
-        BTreeSet::from_iter(all.map(|(id, node)| (*id, node.directory.as_ref())))
+        all.map(|(id, node)| (*id, node.directory.as_ref())).into_set()
     });
     // The leader forgets an observer that is down. A broker with replicas, and a voter, have rules.
-    for id in BTreeSet::from_iter(old.observers.iter().map(|(id, _)| id)) {
+    for id in old.observers.iter().map(|(id, _)| id).into_set() {
         if !brokers.contains(id) && nodes.iter().all(|(other, _)| other != id) {
             Owner::Node(id.to_string().into()).compare(found).add(Change::Gone);
         }
@@ -165,7 +166,7 @@ fn of_group(
     }
     let topics = groups.map(|group| {
         let places = group.offsets.iter().filter_map(|row| row.partition.as_ref());
-        BTreeSet::from_iter(places.map(|(topic, _)| &**topic))
+        places.map(|(topic, _)| &**topic).into_set()
     });
     if !old.offsets.is_empty() && !old.is_partial {
         group.has_no_new_topic(topics.each_ref());

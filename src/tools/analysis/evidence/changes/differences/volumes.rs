@@ -1,9 +1,10 @@
 //! The unexplained differences between two snapshots of a kaas volume.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use orrery_input::copy::{Extras, Rollout};
 use orrery_input::volume::{StrayKind, Volume};
+use orrery_model::base::collect::Collect;
 use orrery_model::kaas::assignment::{Assignment, BrokerRow, Extra, PartitionEntry};
 use orrery_model::kaas::offsets::{Fence, OffsetsFile};
 use orrery_model::kaas::transaction_files::Transaction;
@@ -41,7 +42,7 @@ pub fn between(
             .strays
             .iter()
             .filter(|file| matches!(file.kind, StrayKind::NoSlot | StrayKind::Other));
-        BTreeSet::from_iter(lasting.map(|file| file.path.as_str()).filter(|_| are_whole))
+        lasting.map(|file| file.path.as_str()).filter(|_| are_whole).into_set()
     });
     for path in old.symmetric_difference(&new) {
         let change = if new.contains(path) { Change::New } else { Change::Gone };
@@ -159,9 +160,8 @@ fn of_offsets(files @ [old, new]: [&OffsetsFile; 2], group: &mut Comparison<'_>)
         }
     }
     if has_new_key {
-        let topics = files.map(|file| {
-            BTreeSet::from_iter(file.offsets.iter().filter_map(|entry| Some(entry.place()?.0)))
-        });
+        let topics = files
+            .map(|file| file.offsets.iter().filter_map(|entry| Some(entry.place()?.0)).into_set());
         group.has_no_new_topic(topics.each_ref());
     }
 }
@@ -170,7 +170,7 @@ fn of_offsets(files @ [old, new]: [&OffsetsFile; 2], group: &mut Comparison<'_>)
 fn of_transactions(volumes: [&Volume; 2], are_whole: bool, found: &mut Vec<Difference>) {
     let [old, new] = volumes.map(|volume| {
         let slots = volume.slots.iter().filter_map(|file| file.content.loaded());
-        BTreeMap::from_iter(slots.flat_map(|slot| &slot.entries))
+        slots.flat_map(|slot| &slot.entries).into_map()
     });
     for (id, entry) in new {
         let Transaction {
@@ -221,8 +221,10 @@ fn of_fences([before, after]: [&Volume; 2], are_whole: bool, found: &mut Vec<Dif
 impl Comparison<'_> {
     /// Compares the fields that kaas does not know.
     fn keeps_unknown(&mut self, fields: [&Extra; 2]) {
-        self.keeps_each(&fields.map(|fields| {
-            BTreeMap::from_iter(fields.iter().map(|(name, value)| (name, value.to_text())))
-        }));
+        self.keeps_each(
+            &fields.map(|fields| {
+                fields.iter().map(|(name, value)| (name, value.to_text())).into_map()
+            }),
+        );
     }
 }
