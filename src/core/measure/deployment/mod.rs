@@ -265,19 +265,7 @@ pub async fn compare_with_progress<P: Progress>(
     compare_options(&(*deployment).into(), progress, &|_, _| {}).await
 }
 
-/// Like [`compare`]. Before each simulation, `on_run` gets its number from 1 and the total,
-/// which grows if the search for the turn needs further runs.
-///
-/// # Errors
-/// The deployment exceeds a limit.
-pub fn compare_by_run(
-    deployment: &Deployment,
-    on_run: &dyn Fn(u64, u64),
-) -> Result<DeploymentComparison, ModelError> {
-    complete(compare_options(&(*deployment).into(), &Uninterrupted, &on_run))
-}
-
-/// Like [`compare_by_run`] and [`compare_with_progress`], with all options.
+/// Like [`compare_with_progress`], with all options.
 pub async fn compare_options<P: Progress>(
     options: &Options,
     progress: &P,

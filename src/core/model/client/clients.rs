@@ -314,12 +314,6 @@ impl Clients {
         self.late.set(arrival.max(cluster.now), delivery);
     }
 
-    /// Drains the outgoing requests in order. The caller sends each one and reports it with
-    /// [`Clients::sent`].
-    pub fn take_requests(&mut self) -> Vec<(RequestHeader, RequestEnvelope)> {
-        std::iter::from_fn(|| self.next_request()).collect()
-    }
-
     /// Takes the next outgoing request that the network does not lose.
     pub(crate) fn next_request(&mut self) -> Option<(RequestHeader, RequestEnvelope)> {
         loop {

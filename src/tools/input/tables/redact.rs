@@ -124,13 +124,6 @@ impl Tables {
         self.with_names(&mut Redaction::new(&[self]))
     }
 
-    /// Like [`Self::redacted`], with the same pseudonyms in both.
-    #[must_use]
-    pub fn redacted_with(&self, other: &Self) -> [Self; 2] {
-        let mut names = Redaction::new(&[self, other]);
-        [self, other].map(|tables| tables.with_names(&mut names))
-    }
-
     /// Like [`Self::redacted`], with the same pseudonyms in all tables and their extras.
     #[must_use]
     pub fn redacted_copies<const N: usize>(copies: [(&Self, &Extras); N]) -> [(Self, Extras); N] {

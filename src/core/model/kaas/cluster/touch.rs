@@ -30,14 +30,6 @@ impl Cluster {
         Ok(())
     }
 
-    /// Returns the running broker that would accept the group's first JoinGroup, if any.
-    #[must_use]
-    pub fn accepting_coordinator(&self, group: &str) -> Option<Arc<str>> {
-        let id = self.discover_coordinator(group)?;
-        let accepts = self.brokers.get(&id)?.accepts(group);
-        accepts.then_some(id)
-    }
-
     /// Returns the coordinator that a client would discover through the first running broker, if
     /// that coordinator is running. A broker in bootstrap mode returns itself.
     pub(crate) fn discover_coordinator(&self, group: &str) -> Option<Arc<str>> {

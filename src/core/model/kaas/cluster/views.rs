@@ -129,12 +129,6 @@ impl Cluster {
         ids
     }
 
-    /// Summarizes the listed brokers in slot order, then the unlisted ones.
-    #[must_use]
-    pub fn broker_views(&self) -> Vec<BrokerView> {
-        self.views().0
-    }
-
     /// Summarizes all brokers and groups in one pass.
     #[must_use]
     pub fn views(&self) -> (Vec<BrokerView>, Vec<GroupView>) {
@@ -194,12 +188,6 @@ impl Cluster {
             ghosts: counts.ghosts,
             id,
         }
-    }
-
-    /// Summarizes all groups, sorted by id.
-    #[must_use]
-    pub fn group_views(&self) -> Vec<GroupView> {
-        self.groups_by(self.reference(), self.group_ids().iter())
     }
 
     fn groups_by<'g>(

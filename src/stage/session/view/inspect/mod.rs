@@ -40,9 +40,7 @@ pub(crate) use misplaced::{dropped_until, listed};
 pub use offsets::{OffsetsDetail, offsets};
 pub use offsets_file::{FileUse, OffsetsFileSummary, last_file_use, offsets_file};
 pub use partitions::{OwnerReason, PartitionOwner, partition_owners};
-pub use pending::{
-    Pending, pending_for_broker, pending_for_cluster, pending_for_group, session_ends,
-};
+pub use pending::{Pending, pending_for_broker, pending_for_group, session_ends};
 pub use pin_origin::pin_origin;
 pub use placement::{Placement, fallback_rule, placement};
 pub use reconciliation::{MemberProgress, consumer_group, group_type};

@@ -53,20 +53,6 @@ pub fn pending_for_broker(system: &System, broker: &str) -> Vec<Pending> {
     )
 }
 
-/// The timers, reloads and sweeps of all brokers, without the timers of other groups than `group`.
-/// Items without a time come first.
-#[must_use]
-pub fn pending_for_cluster(system: &System, group: Option<&str>) -> Vec<Pending> {
-    let timers = system.cluster().timers().filter(|timer| {
-        let groups = timer.group.as_deref().zip(group);
-        groups.is_none_or(|(group, selected)| group == selected)
-    });
-    let reloads = reloads(system).map(Pending::Reload);
-    let mut pending: Vec<_> = reloads.chain(timers.map(Pending::Timer)).collect();
-    pending.order_by_key(Pending::at);
-    pending
-}
-
 /// When the session of each member expires without another heartbeat, by member id.
 #[must_use]
 pub fn session_ends(system: &System, group: &str) -> BTreeMap<Arc<str>, u64> {
