@@ -980,8 +980,6 @@ problem: string | null,
 export type Finding = {
 /** The name that the command prints, and that `--explain` and `ignore` take. Later versions add names. */
 code: FindingCode,
-/** The same as `code`. */
-kind: FindingCode,
 severity: Severity,
 /** The file, which for a volume is relative to `__cluster`. */
 file: string,

@@ -381,12 +381,12 @@ test("the name that analyze prints explains its own remedy, and it and the older
   ]) {
     const findings = (exit, ...flags) =>
       JSON.parse(run(exit, "analyze", path, "--format=json", ...flags).stdout).findings;
-    assert.deepEqual([findings(1)[0].kind, findings(1)[0].code], [name, name]);
+    assert.equal(findings(1)[0].code, name);
     assert.match(run(1, "analyze", path).stdout, new RegExp(`${remedy.source}.*Finding: ${name} `, "s"));
     assert.doesNotMatch(run(1, "analyze", path).stdout, new RegExp(`${code}(?!-)`));
     assert.match(run(0, "analyze", "--explain", name).stdout, remedy);
     for (const entry of [name, code])
-      assert.ok(findings(0, `--ignore=code=${entry}`).every(({ kind }) => kind !== name));
+      assert.ok(findings(0, `--ignore=code=${entry}`).every((finding) => finding.code !== name));
   }
   assert.match(
     run(0, "analyze", "--explain", "coordinators-skewed-hot-partition").stdout,

@@ -13,9 +13,6 @@ pub struct Finding {
     /// The name that the command prints, and that `--explain` and `ignore` take. Later versions add names.
     #[cfg_attr(feature = "typescript", ts(type = "FindingCode"))]
     pub code: &'static str,
-    /// The same as `code`.
-    #[cfg_attr(feature = "typescript", ts(type = "FindingCode"))]
-    pub kind: &'static str,
     pub severity: Severity,
     /// The file, which for a volume is relative to `__cluster`.
     pub file: String,
@@ -41,7 +38,6 @@ impl From<&Problem> for Finding {
     fn from(problem: &Problem) -> Self {
         Self {
             code: problem.code(),
-            kind: problem.code(),
             severity: problem.kind.severity,
             file: problem.file.clone(),
             path: problem.path.clone(),
