@@ -135,9 +135,7 @@ export function kafkaReader(
     }
     if (failed.every(({ part }) => part.name !== GROUP_TYPES.name))
       hasStreams ||= results.some(({ hasStreamsGroups }) => hasStreamsGroups);
-    const parts = results.map(({ part }) => part);
-    // The manifest does not list these two among the parts, because older releases refuse one that they do not know.
-    const tar = packed(scratch, parts.concat(quorum.part ?? [], logStarts ?? []));
+    const parts = results.map(({ part }) => part).concat(quorum.part ?? [], logStarts ?? []);
     const source = { bootstrapServer, commandConfig: commandConfig ?? null, usedExec: !isLocal };
     return {
       source: { system: "kafka", ...source, ...scripts.place },
@@ -146,7 +144,7 @@ export function kafkaReader(
       quorumFailure: quorum.failure,
       quorumCall: quorum.call,
       errors: failed.flatMap(({ error }) => error ?? []),
-      tar,
+      tar: packed(scratch, parts),
     };
   };
 }

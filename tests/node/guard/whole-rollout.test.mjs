@@ -1,6 +1,7 @@
 // A pass covers the whole rollout, or says what it does not cover. src/tools/analysis/tests/gates replays the real runs of `guard`.
 import assert from "node:assert/strict";
-import { readFileSync, writeFileSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
@@ -163,6 +164,20 @@ for (const [error, reason, isHidden] of [
     }
   });
 }
+
+test("the manifest lists the quorum and the log start offsets, so that a copy without them is refused", () => {
+  const { path } = copied({
+    "kafka-metadata-quorum.sh": `echo '${quorumTable({ 101: 0 })}'`,
+    "kafka-get-offsets.sh": "echo orders:0:0",
+  });
+  for (const name of ["quorum.txt", "log-start.txt"]) {
+    const unpacked = folder();
+    execFileSync("tar", ["xzf", path, "-C", unpacked]);
+    run(0, "analyze", unpacked, "--fail-on=error");
+    rmSync(join(unpacked, name));
+    assert.ok(run(2, "analyze", unpacked, "--fail-on=error").stderr.includes(name));
+  }
+});
 
 test("a login may hide groups, unless it has read the quorum", () => {
   const said = (scripts) => plan(0, copied(scripts, "--command-config=login").path, "--restart=all").stdout;
