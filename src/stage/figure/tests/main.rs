@@ -20,7 +20,6 @@ mod support;
 
 mod chart_gaps;
 mod charts;
-mod decisions;
 mod drawing;
 mod figures;
 mod frames;
@@ -32,8 +31,9 @@ mod phase_names;
 mod phases;
 mod phrases;
 mod placement;
+mod placement_reasons;
 mod sequences;
+mod simulated_states;
 mod subject;
 mod sweep;
 mod totals;
-mod truth;

@@ -13,8 +13,8 @@ use serde_json::json;
 
 use crate::drawing::Drawing;
 use crate::lettering::collisions;
+use crate::simulated_states::Truth;
 use crate::support::*;
-use crate::truth::Truth;
 
 const fn frame(width: i32, height: i32, locale: Locale) -> Frame {
     Frame { width, height, locale }

@@ -2,8 +2,8 @@
 
 use orrery_session::Run;
 
+use crate::simulated_states::Truth;
 use crate::support::*;
-use crate::truth::Truth;
 
 /// What the simulation says about a whole run.
 pub struct Totals {

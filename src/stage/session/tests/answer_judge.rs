@@ -14,7 +14,7 @@ use orrery_testing::random::every_seed;
 
 use crate::phrases::{Phrase, Reader, number};
 use crate::sequences::{frames, sessions, unrecovered};
-use crate::truth::{State, Truth, broker_name};
+use crate::simulated_states::{State, Truth, broker_name};
 
 const MOVED_TO: Phrase = "{n} of {n} groups moved to {text}";
 const MOVED: Phrase = "{n} of {n} groups moved";

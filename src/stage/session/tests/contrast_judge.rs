@@ -9,8 +9,8 @@ use orrery_session::Variation;
 use orrery_testing::random::{Random, every_seed};
 
 use crate::phrases::{Phrase, Reader, number};
+use crate::simulated_states::Truth;
 use crate::support::*;
-use crate::truth::Truth;
 
 const SAME: Phrase = ": no difference so far";
 const MOVED: Phrase = ": {n} {id} {id} instead of {id}";
@@ -44,10 +44,10 @@ impl Counts {
         let (truth, simulation) = (Truth::of(run), run.simulation());
         let (kaas, clients) = (simulation.system().kaas().unwrap(), simulation.clients());
         let (mut moves, mut dropped, mut stale, mut listed) = (0, 0, 0, 0);
-        let busiest = |state: &crate::truth::State, broker: &Arc<str>| {
+        let busiest = |state: &crate::simulated_states::State, broker: &Arc<str>| {
             state.coordinators.values().filter(|own| own.as_ref() == Some(broker)).count()
         };
-        let most = |state: &crate::truth::State| {
+        let most = |state: &crate::simulated_states::State| {
             state.running.iter().map(|broker| busiest(state, broker)).max().unwrap_or_default()
         };
         let mut peak = 0;

@@ -18,8 +18,8 @@ mod phrases;
 #[path = "../../figure/tests/sequences.rs"]
 mod sequences;
 #[allow(dead_code, reason = "the tests of the figures use the rest")]
-#[path = "../../figure/tests/truth.rs"]
-mod truth;
+#[path = "../../figure/tests/simulated_states.rs"]
+mod simulated_states;
 
 mod actions;
 mod activity;

@@ -10,8 +10,8 @@ use crate::charts::attribute;
 use crate::drawing::{Drawing, text};
 use crate::phrases::{Phrase, number};
 use crate::sequences::MISSPELT;
+use crate::simulated_states::Truth;
 use crate::support::*;
-use crate::truth::Truth;
 
 const ORANGE: &str = "#7d4300";
 const ACCENT: &str = "#3544c4";
@@ -76,7 +76,7 @@ pub fn check(
     }
     let before = run.before().cluster().all_brokers();
     for gone in before.iter().filter(|id| scene.broker(id).is_none()) {
-        let is_shown = texts.contains(&crate::truth::broker_name(run, gone));
+        let is_shown = texts.contains(&crate::simulated_states::broker_name(run, gone));
         judge.check(Rule::RemovedBrokerStays, is_shown, gone);
     }
     if let Some(outcome) = session.outcome(run.flavor()) {

@@ -17,9 +17,9 @@ use orrery_testing::random::every_seed;
 use self::judge::Judge;
 use crate::drawing::Drawing;
 use crate::sequences::{frames, sessions, unrecovered};
+use crate::simulated_states::Truth;
 use crate::support::*;
 use crate::totals::Totals;
-use crate::truth::Truth;
 
 /// They reach a crowded route, an election after an action that Kafka skips, and a long name in a phase.
 const RARE_SEEDS: [u64; 3] = [64, 69, 74];

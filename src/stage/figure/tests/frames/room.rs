@@ -10,7 +10,7 @@ use super::cards::groups_of;
 use super::judge::{Judge, Rule};
 use crate::drawing::{Drawing, text};
 use crate::lettering::lines;
-use crate::truth::State;
+use crate::simulated_states::State;
 
 /// Sentences have room for names of this many bytes.
 const ORDINARY_NAME: usize = 14;
@@ -122,7 +122,7 @@ fn check_rows(judge: &Judge, run: &Run, card: &Figure, drawing: &Drawing, size: 
                 .rfind(|heading| lines(heading)[0].1.y < row.area.y)
                 .map(|heading| text(heading));
             let says = |text: &String| {
-                text.contains(&crate::truth::broker_name(run, from))
+                text.contains(&crate::simulated_states::broker_name(run, from))
                     || text.contains("two")
                     || text.contains("两个")
             };

@@ -7,8 +7,8 @@ use orrery_session::{Action, ActionKind, Run, Scene, SceneBroker};
 use super::judge::{Judge, Rule};
 use crate::drawing::Drawing;
 use crate::phrases::Phrase;
+use crate::simulated_states::State;
 use crate::support::*;
-use crate::truth::State;
 
 const DEAD: Phrase = "{id} is dead, {text}";
 const ALIVE: Phrase = "{id} is alive";
@@ -107,7 +107,7 @@ pub fn check(
     for broker in decisions.map(|[broker]| broker).chain(fallback) {
         judge.check(
             Rule::WordsNameTheCoordinator,
-            broker == crate::truth::broker_name(run, coordinator),
+            broker == crate::simulated_states::broker_name(run, coordinator),
             texts,
         );
     }

@@ -9,8 +9,8 @@ use super::judge::{Judge, Rule};
 use super::lengths::periods;
 use crate::charts::attribute;
 use crate::drawing::Drawing;
+use crate::simulated_states::Truth;
 use crate::support::*;
-use crate::truth::Truth;
 
 pub fn check_playhead(judge: &Judge, session: &Session, chart: &Drawing) {
     let (now, lines) = (session.now(), chart.of_class("playhead"));

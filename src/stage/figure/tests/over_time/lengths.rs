@@ -13,8 +13,8 @@ use super::judge::{Judge, Rule};
 use crate::charts::{attribute, chart_of};
 use crate::drawing::Drawing;
 use crate::lettering::lines;
+use crate::simulated_states::{State, Truth};
 use crate::support::*;
-use crate::truth::{State, Truth};
 
 const REDS: [&str; 2] = ["#a3201a", "#93231c"];
 const MAGENTA_AND_GREY: [&str; 2] = ["#cb38b2", "#7f8a9b"];

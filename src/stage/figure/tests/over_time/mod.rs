@@ -18,9 +18,9 @@ use crate::drawing::Drawing;
 use crate::frames::texts::is_internal;
 use crate::lettering::collisions;
 use crate::sequences::{frames, sessions, unrecovered};
+use crate::simulated_states::Truth;
 use crate::support::*;
 use crate::totals::Totals;
-use crate::truth::Truth;
 
 /// They reach an election after an action that Kafka skips, and a long name in a phase.
 const RARE_SEEDS: [u64; 3] = [64, 69, 74];

@@ -39,7 +39,8 @@ pub fn check(judge: &Judge, session: &Session, totals: &[Totals], frame: Frame) 
 pub fn check_quiet(judge: &Judge, session: &Session) {
     let texts = Drawing::of(&drawn(session, WIDE)).texts;
     let run = session.primary();
-    let names = run.placement().brokers.iter().map(|id| crate::truth::broker_name(run, id));
+    let names =
+        run.placement().brokers.iter().map(|id| crate::simulated_states::broker_name(run, id));
     let is_quiet = texts.iter().skip(1).cloned().eq(names);
     judge.check(Rule::OnlyNamesBeforeTheFirstAction, is_quiet, &texts);
 }
