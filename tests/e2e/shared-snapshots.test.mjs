@@ -1,7 +1,7 @@
 // A link or an HTML file gives the verdict of its snapshots, but does not say where their cluster is.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { appendFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
@@ -71,16 +71,27 @@ for (const [system, source, options, labels] of [
   });
 }
 
-for (const [name, system, before, after] of [
-  ["kaas", "kaas", KAAS, KAAS],
-  ["two namespaces", "kaas", KAAS, { namespace: "private-other" }],
-  ["Kafka", "kafka", KAFKA, KAFKA],
+const loseOffsets = {
+  kaas: (path) => rmSync(join(path, "__consumer_offsets/billing.json")),
+  kafka: (path) => {
+    const file = join(path, "groups.txt");
+    writeFileSync(file, readFileSync(file, "utf8").replace(/677( +2763 +)2086/, "77 $12686"));
+  },
+};
+
+for (const [name, system, before, after, expected] of [
+  ["kaas", "kaas", KAAS, KAAS, /billing/],
+  ["two namespaces", "kaas", KAAS, { namespace: "private-other" }, /not compared/],
+  ["Kafka", "kafka", KAFKA, KAFKA, /adhoc-debug/],
 ]) {
   test(`a shared comparison of ${name} keeps its verdict`, async (t) => {
+    const paths = [snapshot(t, system, before, "before"), snapshot(t, system, after)];
+    loseOffsets[system](paths[1]);
     const page = await openPage(t);
-    await drop(page, [snapshot(t, system, before, "before"), snapshot(t, system, after)]);
+    await drop(page, paths);
     await page.getByRole("button", { name: /^2 snapshots/ }).waitFor();
     const verdict = await conclusion(page);
+    assert.match(verdict, expected);
     for (const reader of await readers(t, page)) assert.equal(await conclusion(reader), verdict);
   });
 }
@@ -92,5 +103,6 @@ test("a damaged manifest is not shared, and the snapshot stays incomplete", asyn
   await drop(page, path);
   await page.locator(".diagnose").waitFor();
   const verdict = await conclusion(page);
+  assert.match(verdict, /Incomplete snapshot/);
   for (const reader of await readers(t, page)) assert.equal(await conclusion(reader), verdict);
 });

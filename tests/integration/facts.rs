@@ -1,4 +1,4 @@
-//! Decisions follow from typed facts. See "Facts and answers" in docs/ARCHITECTURE.md.
+//! Decisions follow from typed facts. See "From evidence to a verdict" in docs/ARCHITECTURE.md.
 //!
 //! Clippy rejects every use of a message's key or arguments. These tests limit the exceptions to
 //! that lint, and find what it cannot see: a formatted text, and a key that serves as a tag.
@@ -6,7 +6,8 @@
 use orrery_testing::{read, rust_files, tests};
 use regex::Regex;
 
-const CRATES: [&str; 3] = ["tools/analysis", "tools/diagnose", "stage/session"];
+const CRATES: [&str; 5] =
+    ["core/measure", "stage/session", "tools/analysis", "tools/diagnose", "tools/review"];
 
 /// The lines of the product below these paths of `src` that match, each with its file.
 /// Comments and tests are left out.
@@ -45,41 +46,48 @@ fn only_codes_and_redaction_read_a_key_or_an_argument() {
     assert_eq!(files(r"deny\(clippy::disallowed_fields"), denying);
     let mut exempt = files("clippy::disallowed_fields");
     exempt.retain(|file| !denying.contains(file));
+    let exempt = Vec::from_iter(exempt.iter().map(String::as_str));
+    let reads = matches(&exempt, r"\b(message|reason|text|advice)\.(key|args)\b");
+    let unused = exempt.iter().find(|file| reads.iter().all(|(own, _)| own != *file));
+    assert_eq!(unused, None);
     assert_eq!(
-        exempt,
+        Vec::from_iter(reads.iter().map(|(_, line)| line)),
         [
-            "tools/analysis/detectors/kaas/offsets.rs",
-            "core/measure/plan/causes.rs",
-            "core/measure/explain/lookup.rs",
-            "tools/analysis/problem/advice.rs",
-            "tools/analysis/redact/explained.rs",
-            "tools/analysis/redact/text.rs",
-            "tools/diagnose/remarks.rs",
-            "stage/session/projection.rs"
+            r#"out.serialize_field("code", self.message.key.id)?;"#,
+            "let (key, repeated) = cause(reason.key);",
+            "let args = reason.args.iter();",
+            "message.args.extend(args.iter().cloned());",
+            "problems.any(|problem| problem.message.key == keys::SCENARIO_FLAVOR_ONLY)",
+            r#"error.message.key.id == "json-byte-order-mark""#,
+            ".filter(|(name, _)| self.message.args.iter().all(|(own, _)| own != name));",
+            "advice.args.clone_from(&self.message.args);",
+            "for (name, value) in &mut step.message.args {",
+            "for (name, value) in &mut message.args {",
+            "for (name, value) in &mut message.args {",
+            "text.key.id",
         ]
     );
 }
 
+/// The files that only lay an answer out may format anything.
 #[test]
 fn a_message_is_formatted_only_for_output() {
-    let expected = [
-        "core/measure/answer/blocks.rs",
-        "core/measure/answer/layout.rs",
-        "core/measure/arguments/error.rs",
-        "core/measure/deployment/script.rs",
-        "core/measure/explain/lookup.rs",
-        "tools/analysis/problem/advice.rs",
-        "tools/analysis/problem/finding.rs",
-        "tools/diagnose/answer/blocks.rs",
-        "tools/diagnose/incident/expectation.rs",
-        "stage/session/error.rs",
-        "tools/review/blocks.rs",
-        "tools/review/entries.rs",
-        "stage/session/walkthrough.rs",
-    ];
-    let mut formatting = files(r"\.text\(\)|\.text_in\(|Message::text|\.format\(Locale");
-    formatting.dedup();
-    assert_eq!(formatting, expected);
+    let mut formatting = matches(&CRATES, r"\.text\(\)|\.text_in\(|Message::text|\.format\(Locale");
+    let layouts = ["/blocks.rs", "/answer/layout.rs", "/review/entries.rs"];
+    formatting.retain(|(file, _)| !layouts.iter().any(|layout| file.ends_with(layout)));
+    assert_eq!(
+        Vec::from_iter(formatting.iter().map(|(_, line)| line)),
+        [
+            "out.write_str(&problem.message.text())?;",
+            r#""title": Message::new(keys::DEPLOYMENT_TITLE).with("protocol", name).text(),"#,
+            r#"out.serialize_field("text", &self.message.text())?;"#,
+            "out.write_str(&self.0.text())",
+            "part.is_some_and(|part| text.get(Locale::English).contains(&part.text()))",
+            "self.advice_message().text()",
+            "message: problem.message.text(),",
+            "(self.symptom.message().text(), incident.group(), incident.member());",
+        ]
+    );
 }
 
 #[test]
@@ -95,7 +103,7 @@ fn nothing_is_compared_with_a_key() {
         assert!(Regex::new(pattern).unwrap().is_match(fault), "{fault}");
     }
     // The key of a scenario's error is its public code.
-    let found = matches(&[&CRATES[..], &["stage/figure"]].concat(), pattern);
+    let found = matches(&[&CRATES[..], &["stage/figure", "tools/pictures"]].concat(), pattern);
     let found = Vec::from_iter(found.iter().map(|(file, _)| file));
     assert_eq!(found, ["stage/session/projection.rs"]);
 }
@@ -103,7 +111,7 @@ fn nothing_is_compared_with_a_key() {
 #[test]
 fn the_modules_of_an_answer_import_none_of_their_users() {
     for (module, users) in [
-        ("answer", "ignore|detectors|plan|difference|guard|tables|volume|verdict"),
+        ("remedy", "ignore|detectors|plan|difference|guard|tables|volume|verdict"),
         ("ignore", "detectors|judge|plan|difference|guard|tables|volume|verdict"),
         (
             "registry",

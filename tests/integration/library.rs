@@ -31,7 +31,7 @@ fn the_library_gives_the_exit_codes_of_the_command() {
                 .map(|diff| diff.comparison().gate.exit_code),
             _ => continue,
         };
-        assert_eq!(exit_code.unwrap_or(2).to_string(), exit, "{call}");
+        assert_eq!(exit_code.expect(call).to_string(), exit, "{call}");
         compared += 1;
     }
     assert!(compared >= 10, "{compared}");

@@ -12,6 +12,11 @@ const WALKTHROUGH = "../src/tools/content/walkthroughs/design-stable-divisor.jso
 const MESSY = join(tests, "snapshots/messy.tar");
 const LOSS = ["before", "after"].map((name) => join(tests, `cases/guard/loss-while-broker-down.${name}.tar.gz`));
 const LOG = join(tests, "cases/logs/reports/01/input.log");
+const WRITERS = [
+  [0, ["diff", ...LOSS, "--restore=."], "restore.sh"],
+  [1, ["diagnose", LOG, "--scenario=replay.json"], "replay.json"],
+  [0, ["export", join(tests, WALKTHROUGH), "--markdown=."], "walkthrough.md"],
+];
 const read = (...path) => readFileSync(join(...path), "utf8");
 const contents = (directory) => readdirSync(directory).map((name) => [name, read(directory, name)]);
 
@@ -62,25 +67,19 @@ test("a snapshot of kaas without offsets is kept, and exits with 2", () => {
 });
 
 test("a file that does not fit is not left behind, and the retry writes it", () => {
-  for (const [exit, args] of [
-    [0, ["diff", ...LOSS, "--restore=."]],
-    [1, ["diagnose", LOG, "--scenario=replay.json"]],
-    [0, ["export", join(tests, WALKTHROUGH), "--markdown=."]],
-  ]) {
+  for (const [exit, args, name] of WRITERS) {
     const cwd = folder();
     onFullDisk(args, cwd);
     assert.deepEqual(readdirSync(cwd), []);
-    cli(exit, args, { cwd });
-    assert.ok(readdirSync(cwd).length > 0);
+    const undisturbed = folder();
+    for (const place of [cwd, undisturbed]) cli(exit, args, { cwd: place });
+    assert.ok(read(cwd, name).length > 512);
+    assert.deepEqual(contents(cwd), contents(undisturbed));
   }
 });
 
 test("an empty file does not block a retry, and a file with other content is kept", () => {
-  for (const [exit, args, name] of [
-    [0, ["diff", ...LOSS, "--restore=."], "restore.sh"],
-    [1, ["diagnose", LOG, "--scenario=replay.json"], "replay.json"],
-    [0, ["export", join(tests, WALKTHROUGH), "--markdown=."], "walkthrough.md"],
-  ]) {
+  for (const [exit, args, name] of WRITERS) {
     const cwd = folder();
     writeFileSync(join(cwd, name), "mine");
     assert.match(cli(2, args, { cwd }).stderr, new RegExp(`${name} exists`));

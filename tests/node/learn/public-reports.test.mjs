@@ -23,7 +23,7 @@ test("rich text is named by each command that reads a file", () => {
 test("a later row that changes a described partition is named, and an equal description is not", () => {
   const header = "Topic: t\tPartitionCount: 1\tReplicationFactor: 2\tConfigs: \n";
   const row = (isr) => `\tTopic: t\tPartition: 0\tLeader: 1\tReplicas: 1,2\tIsr: ${isr}\n`;
-  const answer = (input) => cli([0, 1, 2], ["analyze", "-"], { input }).stdout;
+  const answer = (input) => cli(0, ["analyze", "-"], { input }).stdout;
   assert.match(answer(header + row("1") + row("1,2")), /line 2: t is described more than once/);
   assert.doesNotMatch(answer(header + row("1,2") + header + row("2,1")), /more than once/);
 });

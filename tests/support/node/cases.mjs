@@ -36,6 +36,7 @@ export function testCases(set, { read = printed, matchCase } = {}) {
     };
     test(`${name}: ${right}`, () => {
       assert.ok(mustSay, "The case needs a fact in mustSay.");
+      assert.equal([exit].flat().length, 1, "The case needs one exit code.");
       check(directory);
       if (args.some((word) => existsSync(join(directory, word))))
         assert.throws(() => check(folder()), "The case passes without its input.");

@@ -1,6 +1,7 @@
 //! Every comparison starts at rest, ends when its variant has settled, and calls the same thing the same.
 
 use orrery_measure::answer::{Answer, Metric, Worse, value};
+use orrery_measure::experiment::rest::has_committed;
 use orrery_model::sim::complete;
 use orrery_session::{Job, TimedDesign, Variation};
 use orrery_testing::random::{Random, every_seed};
@@ -151,15 +152,21 @@ fn the_phase_of_a_commit_is_no_difference_between_two_runs() {
 }
 
 #[test]
+fn a_group_has_not_committed_before_its_first_commit_interval() {
+    let session = after(&example(), [Edit::Wait(30_000)]);
+    let playback = session.primary().playback();
+    let at = |ms| has_committed(&playback.state_at(playback.frames_by(ms)));
+    assert_eq!([4_000, 30_000].map(at), [false, true]);
+}
+
+#[test]
 fn a_group_in_the_middle_of_a_move_has_committed() {
     let crashed = after(&example(), [kill("kaas-1")]);
     let playback = crashed.primary().playback();
     let first = crashed.actions().last().unwrap().at;
     let states = (0..playback.len()).map(|frame| playback.state_at(frame));
     let moving = Vec::from_iter(
-        states
-            .filter(|state| state.now() > first)
-            .map(|state| orrery_measure::experiment::rest::has_committed(&state)),
+        states.filter(|state| state.now() > first).map(|state| has_committed(&state)),
     );
     assert!(!moving.is_empty() && !moving.contains(&false), "{moving:?}");
 }
