@@ -19,6 +19,7 @@ use super::{RunState, Stacked};
 use crate::app::document::DocumentAction;
 use crate::app::lab::Lab;
 use crate::app::messages::{keys, t};
+use crate::platform::browser;
 use crate::views::cluster::inspector::ConsumerActions;
 use crate::views::cluster::state::Shown;
 use crate::widgets::figure;
@@ -127,7 +128,7 @@ fn use_observed(lab: Option<Same<Lab>>, group: Arc<str>) -> Option<SameArc<Obser
                     return;
                 }
                 setter.set(observed.map(|observed| (source.clone(), SameArc(Arc::new(observed)))));
-                gloo::timers::future::TimeoutFuture::new(OBSERVE_MS).await;
+                browser::sleep(OBSERVE_MS).await;
             }
         });
         move || drop(is_shown)
