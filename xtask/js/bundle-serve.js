@@ -3,5 +3,5 @@
 import { buildServer } from "./server.js";
 import { buildSite } from "./site.js";
 
-await buildSite();
+await buildSite({ level: 1 });
 await buildServer("target/serve", process.argv.includes("--volume"));

@@ -14,10 +14,13 @@ import { notices } from "./notices.js";
 /** Safari has `user-select` only with its prefix. */
 const CSS_BROWSERS = ["safari17.5", "chrome123", "firefox120"];
 
-/** Writes all forms and returns the paths of the bundled source files. */
-export async function buildSite() {
+/**
+ * Writes all forms and returns the paths of the bundled source files.
+ * @param {import("node:zlib").ZlibOptions} [compression]
+ */
+export async function buildSite(compression = {}) {
   const module = readFileSync("target/bindgen/app_bg.wasm");
-  const wasm = gzipSync(module).toString("base64");
+  const wasm = gzipSync(module, compression).toString("base64");
   const { outputFiles, metafile } = await build({
     entryPoints: ["web/start.js"],
     alias: { "orrery-web": "./target/bindgen/app.js" },

@@ -12,9 +12,7 @@ use wasm_bindgen_cli_support::Bindgen;
 
 use crate::{
     command::{Run as _, cargo, command},
-    inline,
-    names::without_function_names,
-    setup,
+    inline, setup,
     workspace::{WASM_TARGET, root, target_dir},
 };
 
@@ -103,9 +101,14 @@ pub fn cargo_wasm(verb: &str, modules: &[Module], profile: Profile) -> Result<Co
     cargo.args(modules.iter().flat_map(|module| ["--package", module.package]));
     cargo.args(["--target", WASM_TARGET, "--profile", profile.name()]);
     cargo.env("CARGO_TARGET_DIR", target_dir());
+    for module in modules.iter().filter(|_| keeps_names()) {
+        let (profile, package) = (profile.name(), module.package);
+        cargo.arg(format!("--config=profile.{profile}.package.{package}.strip='debuginfo'"));
+    }
+    // With SIMD, memchr searches logs faster. wasm-bindgen reads the features from a section that stripping would remove.
+    let flags = [&remap, "-Ctarget-feature=+simd128", "-Clink-arg=--keep-section=target_features"];
     // Unlike RUSTFLAGS, this variable allows spaces in a path.
-    // With SIMD, memchr searches logs faster.
-    cargo.env("CARGO_ENCODED_RUSTFLAGS", format!("{remap}\x1f-Ctarget-feature=+simd128"));
+    cargo.env("CARGO_ENCODED_RUSTFLAGS", flags.join("\x1f"));
     Ok(cargo)
 }
 
@@ -123,27 +126,22 @@ fn bindgen_if_changed(module: &Module, profile: Profile) -> Result<()> {
     // An interrupted run must not leave new glue beside the old stamp.
     fs::create_dir_all(root().join(BINDGEN))?;
     fs::write(&stamp, "")?;
-    bindgen(module, &artifact, profile)?;
+    bindgen(module, &artifact)?;
     Ok(fs::write(stamp, source)?)
 }
 
 /// Writes `NAME.js`, `NAME.d.ts` and `NAME_bg.wasm` to `target/bindgen`, where the bundler reads them.
-fn bindgen(module: &Module, input: &Path, profile: Profile) -> Result<()> {
+fn bindgen(module: &Module, input: &Path) -> Result<()> {
     let Module { name, artifact, is_divided, .. } = module;
-    let needs_names = keeps_names();
-    let mut bytes = fs::read(input).with_context(|| format!("cannot read {}", input.display()))?;
-    if !needs_names && profile == Profile::Dev {
-        bytes = without_function_names(&bytes)?;
-    }
     let mut output = Bindgen::new()
-        .input_bytes(name, bytes)
+        .input_path(input)
         .out_name(name)
         .web(true)?
         .typescript(true)
         // Node, bundlers and the page each supply the module's bytes in their own way.
         .omit_default_module_path(true)
         .remove_producers_section(true)
-        .remove_name_section(!needs_names)
+        .remove_name_section(!keeps_names())
         .generate_output()
         .with_context(|| format!("wasm-bindgen failed on {artifact}"))?;
     for import in output.wasm().imports.iter() {

@@ -7,7 +7,6 @@ mod call_graph;
 mod command;
 mod inline;
 mod interop;
-mod names;
 mod record;
 mod serve;
 mod setup;
