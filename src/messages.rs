@@ -1,4 +1,4 @@
-//! The messages of the core by id, for front ends that have no key.
+//! The messages of all crates by id, for front ends that have no key.
 
 use orrery_model::base::messages::{Arg, Catalogue, Locale};
 

@@ -1,4 +1,4 @@
-//! The core's read policy, for the readers in JavaScript.
+//! The read policy, for the readers in JavaScript.
 
 use orrery_analysis::volume::File;
 use orrery_input::policy::{self, Budget, Layout, Limits, Problem};

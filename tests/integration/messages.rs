@@ -176,7 +176,7 @@ pub fn variables_by_id(locale: &str, name: &str) -> BTreeMap<String, BTreeSet<St
     all
 }
 
-/// The directory of messages of each crate of the core.
+/// The directory of messages of each crate in `src/`.
 fn core_directories() -> impl Iterator<Item = PathBuf> {
     let layers = ["core", "stage", "tools"].map(|layer| tests().join("../src").join(layer));
     let crates = layers.into_iter().flat_map(|layer| std::fs::read_dir(layer).unwrap());

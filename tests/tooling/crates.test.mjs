@@ -43,7 +43,7 @@ test("the shell and the Cluster view reach the tools only through web/src/tools/
   );
 });
 
-test("each crate of the core has one binary of integration tests", () => {
+test("each crate in src/ has one binary of integration tests", () => {
   const { packages, workspace_default_members: defaults } = JSON.parse(
     output("cargo", "metadata", "--no-deps", "--format-version=1"),
   );

@@ -1,4 +1,4 @@
-//! The page: a Yew app over the core. Everything it shows is computed in this browser.
+//! The page: a Yew app over the crates in `src/`. Everything it shows is computed in this browser.
 //!
 //! `cargo +nightly fuzz run --fuzz-dir web orrery-web fuzz/corpus/permalink` fuzzes its links.
 #![cfg_attr(fuzzing, no_main)]

@@ -75,7 +75,7 @@ enum Verb {
         /// Run all that the quick test leaves out: the release build, the other tests and the lints.
         #[arg(long)]
         slow: bool,
-        /// Stages, then optionally a crate of the core, or part of the name of a test or of a JavaScript test file.
+        /// Stages, then optionally a crate in src/, or part of the name of a test or of a JavaScript test file.
         #[arg(value_name = "STAGE")]
         words: Vec<String>,
     },

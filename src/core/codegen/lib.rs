@@ -20,7 +20,7 @@ const COMPOSED: [&str; 4] = ["alerts", "errors", "findings", "rules"];
 /// The attributes of a message that is a step. `Part` in the crate `model` describes them.
 const PARTS: [&str; 6] = ["either", "or", "condition", "warning", "action", "note"];
 
-/// Writes `keys.rs` for a crate of the core, from `messages/LOCALE/CATALOGUE.ftl` in its directory.
+/// Writes `keys.rs` for a crate in `src/`, from `messages/LOCALE/CATALOGUE.ftl` in its directory.
 ///
 /// The file defines `translations`, `key` and the [`constants`]. It expects `Catalogue`, `Key` and
 /// `Translations` in scope.

@@ -1,4 +1,4 @@
-//! The stored form of a session, for links and browser storage. See docs/ARCHITECTURE.md.
+//! The stored form of a session, for links and browser storage. See docs/STORED.md.
 //!
 //! It holds steps and not edits, so a stored session does not depend on how edits expand.
 

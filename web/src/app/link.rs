@@ -1,4 +1,4 @@
-//! Packs a record into a URL fragment or a storage entry. See docs/ARCHITECTURE.md.
+//! Packs a record into a URL fragment or a storage entry. See docs/STORED.md.
 
 use std::io::Read;
 

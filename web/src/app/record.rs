@@ -1,5 +1,5 @@
 //! The JSON record of a document and its route, as links, storage and HTML files hold it.
-//! See docs/ARCHITECTURE.md.
+//! See docs/STORED.md.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;

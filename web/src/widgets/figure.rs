@@ -1,4 +1,4 @@
-//! Mounts the core's figures. Each part is an element of its own, so that it can have a role and input.
+//! Mounts figures. Each part is an element of its own, so that it can have a role and input.
 
 use std::cell::RefCell;
 

@@ -68,7 +68,7 @@ impl Targets {
 
 /// Runs the tests of the targets. Of the integration tests, the slow test has [`SLOW_TESTS`] and the quick test all others.
 ///
-/// A filter that names a crate of the core selects all of its tests, and compiles only what they use.
+/// A filter that names a crate in `src/` selects all of its tests, and compiles only what they use.
 pub fn tests(
     targets: &[Targets],
     part: Part,

@@ -16,7 +16,7 @@ pub enum Stage {
     Biome,
     /// All Rust tests and documentation examples.
     Native,
-    /// Part of native: the core's unit tests.
+    /// Part of native: the unit tests in src/.
     Unit,
     /// Part of native: the tests in src/*/*/tests and tests/integration.
     Integration,

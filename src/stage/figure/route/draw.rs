@@ -13,7 +13,7 @@ use crate::{Figure, Frame, Subject, keys};
 /// The height of the line that names the group.
 pub const HEADING_HEIGHT: i32 = 34;
 /// Below this width, the boxes are stacked vertically.
-pub const ROW_WIDTH_MIN: i32 = 700;
+pub(crate) const ROW_WIDTH_MIN: i32 = 700;
 const ARROW: i32 = 12;
 const INSET: i32 = 8;
 const NUMBER_WIDTH: i32 = 16;
@@ -40,7 +40,7 @@ pub const fn boxes_height(width: i32) -> i32 {
 }
 
 /// The three boxes within an area.
-pub fn boxes(area: Area) -> [Area; 3] {
+pub(crate) fn boxes(area: Area) -> [Area; 3] {
     let third = |length: i32| (length - 2 * ARROW) / 3;
     let (width, height) = (third(area.width), third(area.height));
     [0, 1, 2].map(|n| {
@@ -54,7 +54,7 @@ pub fn boxes(area: Area) -> [Area; 3] {
 
 /// Labels a row with its number and its title, and with what it has decided for the route. Its arithmetic stands on the
 /// route's line. Returns the area of the title.
-pub fn draw_label(
+pub(crate) fn draw_label(
     frame: Frame,
     route: Option<&Route>,
     (index, title): (usize, Key),

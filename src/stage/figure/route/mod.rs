@@ -10,7 +10,8 @@ use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::shown;
 use orrery_scenario::Flavor;
 
-pub use self::draw::{HEADING_HEIGHT, ROW_WIDTH_MIN, boxes, boxes_height, draw_label};
+pub use self::draw::{HEADING_HEIGHT, boxes_height};
+pub(crate) use self::draw::{ROW_WIDTH_MIN, boxes, draw_label};
 use crate::draw::Colour;
 use crate::keys;
 

@@ -118,7 +118,7 @@ impl PartialEq for Kind {
 impl Eq for Kind {}
 
 impl Kind {
-    /// A harm of this self.
+    /// A harm of this kind.
     #[must_use]
     pub fn harm(&self, tone: Tone, facts: impl IntoIterator<Item = Message>) -> Harm {
         let words = [self.label(), self.repair()];

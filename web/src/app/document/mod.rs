@@ -1,4 +1,4 @@
-//! The document that every view shows: the core's session, a title and the files that it came from.
+//! The document that every view shows: a session, a title and the files that it came from.
 
 mod actions;
 mod labels;

@@ -1,4 +1,4 @@
-//! The JSON record of a document in links and in browser storage. See docs/ARCHITECTURE.md.
+//! The JSON record of a document in links and in browser storage. See docs/STORED.md.
 
 use orrery_model::base::json::Json;
 use orrery_model::base::sort::Sort;

@@ -1,4 +1,4 @@
-//! Documents in the browser's storage. See docs/ARCHITECTURE.md.
+//! Documents in the browser's storage. See docs/STORED.md.
 //!
 //! Records go to `localStorage`, which can still be written while a tab closes. The files of a
 //! large volume go to IndexedDB once, before the volume is shown.

@@ -1,4 +1,4 @@
-//! The core's report on a volume, built in steps so that the page stays responsive.
+//! The report on a volume, built in steps so that the page stays responsive.
 
 use std::cell::RefCell;
 use std::ops::Range;
@@ -102,7 +102,7 @@ impl Diagnosis {
     }
 }
 
-/// Runs the core's analysis.
+/// Runs the analysis.
 pub async fn analyze(
     volume: &Volume,
     extras: &Extras,

@@ -1,4 +1,4 @@
-//! Reads a folder within the core's limits. Only the files that its policy allows are opened.
+//! Reads a folder within the read policy's limits. Only the files that it allows are opened.
 
 use std::collections::BTreeMap;
 

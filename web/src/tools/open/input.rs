@@ -32,7 +32,7 @@ impl Input {
         if let [Item::File(file)] = items.as_slice()
             && path == name
         {
-            // The core refuses a credentials file by its name, so its content is never read.
+            // The reader refuses a credentials file by its name, so its content is never read.
             let bytes = if is_secret(&name) { Vec::new() } else { read_bytes(file, task).await? };
             return Self::of_bytes(&bytes, Some(name), task).await;
         }
@@ -57,7 +57,7 @@ impl Input {
         Ok(Self::Volume { name, files })
     }
 
-    /// Lets the core detect the format. Pasted text has no `file`.
+    /// Detects the format. Pasted text has no `file`.
     pub async fn of_bytes(bytes: &[u8], file: Option<String>, task: &Task) -> TaskResult<Self> {
         let name = file.clone().unwrap_or_else(|| t(keys::OPEN_PASTED_NAME));
         task.begin(keys::OPEN_READING);

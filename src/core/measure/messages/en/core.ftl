@@ -148,8 +148,9 @@ urgency-stop = Stop the rollout
 urgency-stop-consumers = Stop the consumers first
 urgency-continue = Continue the rollout
 
-## Input files, lists and names
+## Moves, lookups and plans
 
+# What many moves have in common. "state" is one of: draining, dead, gone.
 moved-left = { $count ->
     [one] 1 group left
    *[other] { $count } groups left

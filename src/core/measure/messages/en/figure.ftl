@@ -1,6 +1,5 @@
 ## Ownership chart
 
-# shared
 figure-workload = Commits are assumed, not simulated: auto-commit, { $produced ->
     [one] 1 record/s
    *[other] { $produced } records/s

@@ -147,6 +147,7 @@ urgency-continue = 可以继续滚动变更
 request-field-unknown = 未知字段 "{ $field }"；可用字段：{ $known }。
 request-not-one-of = { $found } 无效；可用的值：{ $known }。
 request-topic-id = { $found } 不是主题 ID；需要 Kafka 所显示的 22 个 base64 字符。
+# What many moves have in common. "state" is one of: draining, dead, gone.
 moved-left = { $count } 个消费者组离开 { $broker }，该 broker { $state ->
     [draining] 正在排空。
     [dead] 已宕机。

@@ -1,4 +1,4 @@
-## Offsets in two copies
+## The answer to a difference
 
 diff-cost-offsets = 丢失或回退的 Offset
 diff-cost-reset = 回退的 Offset

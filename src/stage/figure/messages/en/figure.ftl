@@ -273,7 +273,7 @@ figure-diagram = State diagram, current state: { $state }
 figure-heartbeat = heartbeat
 figure-state-after = { $state }, after { $cause }
 
-## An incident in logs
+## Charts
 
 figure-run-moves = { $count ->
     [one] { $count } move

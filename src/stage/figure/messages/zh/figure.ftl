@@ -261,7 +261,7 @@ figure-diagram = 状态图，当前状态：{ $state }
 figure-heartbeat = 心跳
 figure-state-after = { $state }，原因：{ $cause }
 
-## An incident in logs
+## Charts
 
 figure-run-moves = 本步 { $count } 次迁移{ $needless ->
     [0] {""}

@@ -890,8 +890,6 @@ verdict-no-healthz = No answer to /healthz came from { $items }, so a frozen bro
 verdict-no-times = Not checked: frozen brokers and recent transaction timeouts. The files' modification times are missing, or do not match generatedAt in assignment.json. kaas-orrery copy saves them.
 verdict-no-file-times = Not checked: frozen brokers. The files' modification times are missing, or do not match generatedAt in assignment.json. kaas-orrery copy saves them.
 
-# What many moves have in common. "state" is one of: draining, dead, gone.
-
 # Why a group is coordinated where it is.
 
 explain-not-stored = Commits of this group are confirmed but not stored: kaas 0.3.7 uses the id as a file name, and { $reason ->
@@ -910,14 +908,11 @@ explain-offsets-not-loaded = { $kaas ->
    *[either] After a move or a restart of kaas 0.3.7, a commit or offset reset before any member has joined erases the stored offsets of all other partitions. In 0.3.63 it can rewind them, at a broker that has had the group before. Auto-commit can cause this.
 }
 
-# What would change the coordinator.
-
 # Steps of a plan and what it assumes.
 
 plan-verdict-none = No group changes coordinator
 plan-verdict-unknown = No known group changes coordinator, but the input is incomplete
 plan-kill-pauses = A kill also pauses the records of the partitions that the broker leads, for all groups, until they have new leaders.
-# shared
 plan-offsets-can-be-lost = Offsets can be lost. { explain-offsets-not-loaded } Before the rollout, save the offsets by copying the volume's __consumer_offsets directory, and stop the consumers that must not skip or repeat records.
 plan-ends-elsewhere = { $count ->
     [one] 1 group ends

@@ -841,8 +841,6 @@ verdict-no-healthz = { $items } 没有应答 /healthz，因此可能发现不了
 verdict-no-times = 未检查：冻结的 broker 和最近的事务超时。文件的修改时间缺失，或与 assignment.json 中的 generatedAt 不符。kaas-orrery copy 会保存这些时间。
 verdict-no-file-times = 未检查：冻结的 broker。文件的修改时间缺失，或与 assignment.json 中的 generatedAt 不符。kaas-orrery copy 会保存这些时间。
 
-# The same for several groups.
-
 # Why a group is coordinated where it is.
 
 explain-not-stored = 该组的提交会得到确认，但不会被保存：kaas 0.3.7 把组 ID 用作文件名，而{ $reason ->
@@ -860,8 +858,6 @@ explain-offsets-not-loaded = { $kaas ->
     [new] 组迁走之后，broker 仍保留其 Offset 缓存。如果该组迁回，在任何成员加入之前提交或重置 Offset，会使其他分区回退到该缓存。
    *[either] kaas 0.3.7 迁移或重启后，在任何成员加入之前提交或重置 Offset，会抹掉其他所有分区已保存的 Offset。在 0.3.63 中，若该 broker 曾协调过该组，则可能使它们回退。自动提交就可能造成这种情况。
 }
-
-# What would change the coordinator.
 
 # Steps of a plan and what it assumes.
 

@@ -1,4 +1,4 @@
-## Legends
+## Two snapshots
 
 figure-copies = 前后对比
 figure-copies-before = 之前：{ $name }

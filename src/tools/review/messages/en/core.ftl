@@ -1,12 +1,9 @@
-## The lab
+## The design review
 
-# shared
 review-events = Events
-# shared
 review-guarantees = Guarantees
 # shared
 review-upgrade = The upgrade
-# shared
 review-limits = Limits
 # shared
 review-column-event = Event
@@ -18,6 +15,5 @@ review-column-guarantee = Guarantee
 review-column-kaas = kaas
 # shared
 review-column-design = Your design
-# shared
 review-differences = Differences, the most important first
 explore-violated = Violated: { $invariant }

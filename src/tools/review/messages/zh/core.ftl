@@ -1,4 +1,4 @@
-## The lab
+## The design review
 
 review-events = 事件
 review-guarantees = 保证

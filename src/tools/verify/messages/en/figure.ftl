@@ -1,7 +1,6 @@
 # An order of events, and the situations in which stored offsets are lost.
 
 sequence-kaas = kaas { $version }
-# shared
 sequence-own-design = Your design
 sequence-name = { $name }
 sequence-client = { $client ->

@@ -1,4 +1,4 @@
-//! A plan as the user wrote it: in the URL, as arguments of the core, and as a command.
+//! A plan as the user wrote it: in the URL, as arguments of the planner, and as a command.
 //!
 //! The URL options have the names of the flags of `kaas-orrery plan`.
 
