@@ -6,7 +6,6 @@ use std::collections::{BTreeMap, VecDeque};
 use super::indexed::{IndexedAssignment, IndexedGroup};
 use super::sticky::Claims;
 use super::{Exception, Why};
-use crate::base::sort::Sort;
 
 /// `order` lists the members in Java's map order, which decides who keeps an extra partition.
 pub(super) fn assign(
@@ -80,7 +79,7 @@ impl Builder<'_> {
                 let partition = self.group.partitions[*partition];
                 (partition.number, partition.topic)
             };
-            claimed.order_by_key(key);
+            claimed.sort_by_key(key);
             let keeps = if claimed.len() < self.min_quota {
                 self.under_min_quota.push_back(*member);
                 claimed.len()
@@ -111,7 +110,7 @@ impl Builder<'_> {
             rank[member] = at;
         }
         for queue in [&mut self.under_min_quota, &mut self.exactly_min_quota] {
-            queue.make_contiguous().order_by_key(|member| rank[*member]);
+            queue.make_contiguous().sort_by_key(|member| rank[*member]);
         }
     }
 
@@ -128,7 +127,7 @@ impl Builder<'_> {
                 racks.iter().enumerate().filter(|(at, rack)| !racks[..*at].contains(rack));
             distinct.filter_map(|(_, rack)| members_per_rack.get(&**rack)).sum()
         };
-        unassigned.order_by_cached_key(rack_local);
+        unassigned.sort_by_cached_key(rack_local);
         let mut next = 0;
         unassigned.retain(|partition| !self.assign_within_rack(*partition, &mut next));
         unassigned

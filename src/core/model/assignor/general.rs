@@ -6,7 +6,6 @@ use std::collections::BTreeMap;
 use super::indexed::{IndexedAssignment, IndexedGroup, IndexedTopic};
 use super::sticky::Claims;
 use super::{Exception, java};
-use crate::base::sort::Sort;
 
 /// `order` lists the members in Java's map order.
 pub(super) fn assign(
@@ -119,7 +118,7 @@ impl Builder<'_> {
     /// Returns all partitions and the unassigned ones, topics with the fewest subscribers first.
     fn partitions(&self) -> (Vec<usize>, Vec<usize>) {
         let mut topics: Vec<usize> = (0..self.group.topics.len()).collect();
-        topics.order_by_key(|topic| self.subscribers[*topic].len());
+        topics.sort_by_key(|topic| self.subscribers[*topic].len());
         let mut rank = vec![0; topics.len()];
         for (at, topic) in topics.iter().enumerate() {
             rank[*topic] = at;
@@ -282,7 +281,7 @@ impl Builder<'_> {
     /// Sums the load differences of all pairs of members. Lower is better.
     fn balance_score(&self) -> usize {
         let mut sizes: Vec<usize> = self.movable().map(|member| self.size[member]).collect();
-        sizes.order();
+        sizes.sort();
         let mut below = 0;
         let differences = sizes.iter().enumerate().map(|(members, size)| {
             let difference = size * members - below;

@@ -6,9 +6,7 @@ use std::sync::Arc;
 
 use super::{AssignedPartition, Group, Member, Partition, Why, java};
 use crate::base::cast::usize_of;
-use crate::base::collect::Collect;
 use crate::base::hash::java_hash_code;
-use crate::base::sort::Sort;
 
 pub(super) struct IndexedGroup<'g> {
     pub(super) members: &'g [Member],
@@ -87,7 +85,7 @@ impl<'g> IndexedGroup<'g> {
         let subscriptions = group.members.iter().map(|member| {
             let mut subscriptions: Vec<usize> =
                 member.topics.iter().filter_map(|topic| number_of(topic)).collect();
-            subscriptions.order();
+            subscriptions.sort();
             subscriptions.dedup();
             subscriptions
         });
@@ -187,7 +185,7 @@ impl<'g> IndexedGroup<'g> {
             let partition = self.partitions[*partition];
             (topic_rank[partition.topic], partition.number)
         };
-        kept.order_by_key(key);
+        kept.sort_by_key(key);
         let mut kept = kept.iter().peekable();
         let unassigned = all.iter().filter(|partition| kept.next_if_eq(partition).is_none());
         unassigned.copied().collect()
@@ -228,7 +226,7 @@ impl<'g> IndexedGroup<'g> {
     ) -> bool {
         let all = partitions.clone().flat_map(|partition| self.racks(partition));
         let racks: BTreeSet<&str> =
-            all.map(|rack| &**rack).filter(|rack| !rack.is_empty()).into_set();
+            all.map(|rack| &**rack).filter(|rack| !rack.is_empty()).collect();
         let mut of_members = members.filter_map(|member| self.rack(member));
         let shared = of_members.any(|rack| racks.contains(rack));
         let everywhere = |partition| racks.iter().all(|rack| self.has_replica_in(partition, rack));
@@ -257,7 +255,7 @@ impl<'g> IndexedGroup<'g> {
 
     fn sorted(&self, compare: impl Fn(&Member, &Member) -> std::cmp::Ordering) -> Vec<usize> {
         let mut members: Vec<usize> = (0..self.members.len()).collect();
-        members.order_by(|left, right| compare(&self.members[*left], &self.members[*right]));
+        members.sort_by(|left, right| compare(&self.members[*left], &self.members[*right]));
         members
     }
 }

@@ -11,7 +11,6 @@
 use std::cmp::Ordering;
 
 use crate::base::cast::u64_of;
-use crate::base::sort::Sort;
 
 /// `String.compareTo`: compares UTF-16 code units.
 pub(super) fn compare(left: &str, right: &str) -> Ordering {
@@ -28,7 +27,7 @@ pub(crate) fn iteration_order(hashes: impl Iterator<Item = i32>, mut capacity: u
     }
     let mut order: Vec<(u32, usize)> =
         hashes.iter().map(|hash| bucket(*hash, capacity)).zip(0..).collect();
-    order.order();
+    order.sort();
     order.into_iter().map(|(_, index)| index).collect()
 }
 

@@ -5,6 +5,7 @@
 //!
 //! Results equal those of Apache Kafka 4.4.0, including those that depend on the iteration order
 //! of Java's hash maps (see `java.rs`). Each file names the Java classes that it follows.
+#![expect(clippy::disallowed_methods, reason = "std sorts many partitions faster")]
 #![allow(
     clippy::indexing_slicing,
     reason = "all indexes come from indexed.rs, and every list has an entry for each"
@@ -25,13 +26,10 @@ mod uniform;
 mod user_data;
 
 use std::cmp::Ordering;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use borsh::{BorshDeserialize, BorshSerialize};
-
-use crate::base::collect::Collect;
-use crate::base::sort::Sort;
 
 pub use report::{Difference, MemberAssignment, Report, Row, TopicPartitions, Totals, differences};
 pub use rounds::rebalance;
@@ -191,7 +189,8 @@ pub enum Exception {
 
 impl Group {
     fn subscription_type(&self) -> SubscriptionType {
-        let mut subscriptions = self.members.iter().map(|member| (&member.topics).into_set());
+        let mut subscriptions =
+            self.members.iter().map(|member| BTreeSet::from_iter(&member.topics));
         let first = subscriptions.next().unwrap_or_default();
         if subscriptions.all(|topics| topics == first) {
             SubscriptionType::Homogeneous
@@ -354,7 +353,7 @@ impl Assignor {
             (Self::ServerRange, Some(stored)) => {
                 record_order::sort_range(&mut assignments, &indexed, stored.subscriptions);
             }
-            _ => assignments.order_by_key(|assignment| indexed.partitions[assignment.partition]),
+            _ => assignments.sort_by_key(|assignment| indexed.partitions[assignment.partition]),
         }
         Ok(assignments.into_iter().map(|assignment| indexed.resolve(assignment)).collect())
     }

@@ -12,8 +12,6 @@ use std::collections::BTreeMap;
 use super::indexed::{IndexedAssignment, IndexedGroup};
 use super::{StoredState, SubscriptionType, java};
 use crate::base::cast::u32_of;
-use crate::base::collect::Collect;
-use crate::base::sort::Sort;
 
 /// A change of a partition's owner. All fields are indexes.
 pub(super) struct Transfer {
@@ -105,7 +103,7 @@ pub(super) fn sort_uniform(
         arrival[partition] = time;
     }
     let maps = topic_maps(group, transfers, stored);
-    assignments.order_by_cached_key(|assignment| {
+    assignments.sort_by_cached_key(|assignment| {
         let partition = group.partitions[assignment.partition];
         let map = &maps[assignment.member];
         let set = &map.sets[&partition.topic];
@@ -126,12 +124,12 @@ pub(super) fn sort_range(
 ) {
     let layout = |member: usize, topic_count: usize| {
         let topics = group.subscription_in_set_order(member).into_iter();
-        let positions: BTreeMap<usize, usize> = topics.zip(0..).into_map();
+        let positions: BTreeMap<usize, usize> = topics.zip(0..).collect();
         (java::presized(topic_count), positions)
     };
     let order = group.by_instance();
     let mut layouts = BTreeMap::new();
-    assignments.order_by_cached_key(|assignment| {
+    assignments.sort_by_cached_key(|assignment| {
         let (member, topic_count) = match subscriptions {
             SubscriptionType::Homogeneous => (order[0], group.topics.len()),
             SubscriptionType::Heterogeneous => {

@@ -1,14 +1,13 @@
 //! An assignment compared with the previous one, by member and by partition.
 
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use serde::{Serialize, Serializer};
 
 use super::{AssignedPartition, Assignor, Exception, Group, Partition, Why};
 use crate::base::cast::u32_of;
-use crate::base::collect::Collect;
 
 /// One round of a group's rebalance.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -107,7 +106,7 @@ impl Report {
             }
             members.push(MemberAssignment {
                 member_id: Arc::clone(&member.id),
-                lost: u32_of(member.owned.iter().into_set().len()),
+                lost: u32_of(member.owned.iter().collect::<BTreeSet<_>>().len()),
                 ..MemberAssignment::default()
             });
         }

@@ -8,7 +8,6 @@ use super::indexed::{IndexedAssignment, IndexedGroup};
 use super::record_order::Transfer;
 use super::{Exception, StoredState, SubscriptionType, java};
 use crate::base::collect::grouped;
-use crate::base::sort::Sort;
 
 /// Assigns all partitions, and appends each change of owner to `transfers`.
 pub(super) fn assign(
@@ -150,7 +149,7 @@ impl<'t> Heterogeneous<'t> {
 
     fn assign(mut self) -> Vec<Option<usize>> {
         let mut topics: Vec<usize> = (0..self.group.topics.len()).collect();
-        topics.order_by(|left, right| self.compare_topics(*left, *right));
+        topics.sort_by(|left, right| self.compare_topics(*left, *right));
         for topic in &topics {
             self.fill(*topic);
         }
@@ -234,7 +233,7 @@ impl<'t> Heterogeneous<'t> {
     /// Returns a topic's subscribers, least loaded first.
     fn by_size(&self, topic: usize) -> Vec<usize> {
         let mut subscribers = self.subscribers[topic].clone();
-        subscribers.order_by_key(|member| self.size[*member]);
+        subscribers.sort_by_key(|member| self.size[*member]);
         subscribers
     }
 }

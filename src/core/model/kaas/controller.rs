@@ -10,7 +10,6 @@ use std::sync::Arc;
 use borsh::{BorshDeserialize, BorshSerialize};
 use serde::Serialize;
 
-use crate::base::collect::Collect;
 use crate::kaas::assignment::{Assignment, BrokerRow, GroupEntry, Health, PartitionEntry};
 use crate::kaas::coordinator::Broker;
 use crate::kaas::routing::Brokers;
@@ -132,7 +131,7 @@ pub fn recompute(inputs: Inputs<'_>, rules: &Rules) -> Recompute {
     let entries: BTreeMap<Arc<str>, &GroupEntry> = previous
         .flat_map(|previous| &previous.consumer_groups)
         .map(|entry| (entry.group_id.clone(), entry))
-        .into_map();
+        .collect();
     let groups = merge_groups(&entries, &inputs.reported);
     let decisions: Vec<Decision> = groups
         .filter_map(|(group, entry, reported)| decide(group, entry, reported, &picker, design))
@@ -178,8 +177,8 @@ pub fn rows(
     rules: &Rules,
 ) -> Vec<BrokerRow> {
     let listed: BTreeSet<&Arc<str>> = match rules.listed_brokers {
-        ListedBrokers::All => registered.iter().chain(alive).into_set(),
-        ListedBrokers::AliveOnly => alive.iter().into_set(),
+        ListedBrokers::All => registered.iter().chain(alive).collect(),
+        ListedBrokers::AliveOnly => alive.iter().collect(),
     };
     listed
         .into_iter()
@@ -231,7 +230,7 @@ impl<'a> ControllerView<'a> {
     /// Returns the groups in at least one broker's status report.
     pub(crate) fn reported(&self) -> BTreeSet<Arc<str>> {
         let reports = self.reaches_controller();
-        reports.flat_map(|broker| self.report_of(broker)).into_set()
+        reports.flat_map(|broker| self.report_of(broker)).collect()
     }
 
     /// Returns the groups in a connected broker's last status report.
@@ -257,7 +256,7 @@ impl<'a> ControllerView<'a> {
 
     fn ids(&self, which: impl Fn(&Broker) -> bool) -> BTreeSet<Arc<str>> {
         let brokers = self.brokers.values().filter(|broker| which(broker));
-        brokers.map(|broker| broker.id.clone()).into_set()
+        brokers.map(|broker| broker.id.clone()).collect()
     }
 }
 
@@ -369,7 +368,7 @@ impl<'a> BrokerSelector<'a> {
     fn new(rows: &'a [BrokerRow], design: Rules) -> Self {
         Self {
             rows,
-            health: rows.iter().map(|row| (row.id.as_str(), row.health)).into_map(),
+            health: rows.iter().map(|row| (row.id.as_str(), row.health)).collect(),
             brokers: Brokers::of(rows, design.divisor),
             design,
         }

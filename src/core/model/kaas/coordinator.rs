@@ -7,7 +7,6 @@ use std::sync::Arc;
 
 use borsh::{BorshDeserialize, BorshSerialize};
 
-use crate::base::collect::Collect;
 use crate::kaas::assignment::Assignment;
 use crate::kaas::group::Group;
 use crate::kaas::offset_store::OffsetStore;
@@ -247,7 +246,7 @@ impl Broker {
     /// not omit.
     pub fn report(&self) -> BTreeSet<Arc<str>> {
         let included = self.resident.keys().filter(|group| self.report_filter.includes(group));
-        included.filter(|group| self.accepts(group)).cloned().into_set()
+        included.filter(|group| self.accepts(group)).cloned().collect()
     }
 
     /// Delivers a status report to the controller.

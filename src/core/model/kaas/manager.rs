@@ -10,7 +10,6 @@ use super::coordinator::Broker;
 use super::group::Group;
 use super::offsets::Fence;
 use super::rules;
-use crate::base::collect::Collect;
 use crate::protocol::event::EventKind;
 use crate::protocol::rules::RuleRef;
 
@@ -62,7 +61,7 @@ impl Broker {
         let mut groups = Vec::from_iter(self.resident.keys().cloned());
         groups.extend(context.env.files.offsets_groups());
         let groups: BTreeSet<Arc<str>> =
-            groups.into_iter().filter(|group| self.accepts(group)).into_set();
+            groups.into_iter().filter(|group| self.accepts(group)).collect();
         for group in groups {
             self.offsets.purge(context, &group, topic, fence);
         }

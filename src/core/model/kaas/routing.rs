@@ -76,7 +76,8 @@ impl Brokers {
         let mut sorted: Vec<(&str, bool)> =
             rows.iter().map(|row| (row.id.as_str(), row.health == Health::Alive)).collect();
         // The sort must be stable: a broker's last occurrence determines its health.
-        sorted.order_by(|left, right| left.0.cmp(right.0));
+        #[expect(clippy::disallowed_methods, reason = "a lookup builds hundreds of tables")]
+        sorted.sort_by(|left, right| left.0.cmp(right.0));
         let is_alive = sorted
             .chunk_by(|left, right| left.0 == right.0)
             .flat_map(|same| {

@@ -3,14 +3,13 @@
 //! Kafka keeps a history of offsets, of consumer groups and of which groups exist, but not of a
 //! classic group's content. Reads see such a group change until it is replaced or deleted.
 
+use borsh::{BorshDeserialize, BorshSerialize};
+
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use borsh::{BorshDeserialize, BorshSerialize};
-
 use super::context::{GroupContext, HandlerContext};
 use super::shard::Shard;
-use crate::base::collect::Collect;
 
 /// A shard as of its high watermark.
 #[derive(Clone, Debug, BorshSerialize, BorshDeserialize)]
@@ -22,7 +21,7 @@ pub(crate) struct CommittedState {
 
 impl CommittedState {
     pub(super) fn of(shard: &Shard) -> Self {
-        Self { shard: shard.clone(), live: shard.groups.keys().cloned().into_set() }
+        Self { shard: shard.clone(), live: shard.groups.keys().cloned().collect() }
     }
 
     pub(super) const fn position(&self) -> u64 {
@@ -79,13 +78,13 @@ impl Shard {
         };
         let CommittedState { shard, live } = Arc::make_mut(&mut committed);
         let groups = shard.store.load().into_iter();
-        shard.groups = Arc::new(groups.map(|group| (group.id.clone(), Arc::new(group))).into_map());
+        shard.groups = Arc::new(groups.map(|group| (group.id.clone(), Arc::new(group))).collect());
         *live = shard
             .groups
             .keys()
             .filter(|id| self.store.has_same_record(&shard.store, id))
             .cloned()
-            .into_set();
+            .collect();
         self.store.committed = Some(committed);
     }
 }

@@ -14,7 +14,6 @@ use super::shard::Shard;
 use super::store::{Offsets, Store};
 use super::topics::TopicMetadata;
 use crate::base::cast::{u32_of, usize_of};
-use crate::base::collect::Collect;
 use crate::protocol::Elections;
 use crate::protocol::api::consumer_group::{
     DescribedConsumerGroup, GroupType, PROTOCOL_TYPE, TopicId,
@@ -157,7 +156,7 @@ impl Cluster {
     #[must_use]
     pub fn group_ids(&self) -> BTreeSet<Arc<str>> {
         let brokers = self.broker_ids();
-        let mut ids: BTreeSet<_> = brokers.flat_map(|broker| self.resident(broker)).into_set();
+        let mut ids: BTreeSet<_> = brokers.flat_map(|broker| self.resident(broker)).collect();
         if self.elections == Elections::Auto {
             ids.extend(self.logs.values().flat_map(Store::group_ids).cloned());
         }
@@ -172,7 +171,7 @@ impl Cluster {
             .get(broker)
             .into_iter()
             .flat_map(|broker| broker.coordinator.shards.values());
-        shards.flat_map(Shard::group_ids).cloned().into_set()
+        shards.flat_map(Shard::group_ids).cloned().collect()
     }
 }
 

@@ -6,7 +6,6 @@ use std::sync::Arc;
 use serde::Serialize;
 
 use super::Cluster;
-use crate::base::collect::Collect;
 use crate::kaas::coordinator::LogLine;
 use crate::kaas::ownership::{Ownership, Tier, View};
 
@@ -94,7 +93,7 @@ impl Cluster {
     /// does.
     #[must_use]
     pub fn listed_union(&self) -> Vec<Arc<str>> {
-        let ids: BTreeSet<Arc<str>> = self.live().iter().flat_map(|id| self.list(id)).into_set();
+        let ids: BTreeSet<Arc<str>> = self.live().iter().flat_map(|id| self.list(id)).collect();
         ids.into_iter().collect()
     }
 
