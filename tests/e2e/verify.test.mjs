@@ -19,7 +19,8 @@ import {
 import { atStep, goToStep, stepTitle } from "./support/present.mjs";
 
 const claims = ["kaas", "kafka"].flatMap(
-  (name) => JSON.parse(readFileSync(new URL(`../../src/tools/content/claims/${name}.json`, import.meta.url), "utf8")).claims,
+  (name) =>
+    JSON.parse(readFileSync(new URL(`../../src/tools/content/claims/${name}.json`, import.meta.url), "utf8")).claims,
 );
 const CLAIMS = "/#view=verify&verify.tab=claims&verify.verdict=all";
 

@@ -250,7 +250,7 @@ impl Review {
             + self.searches.len()
     }
 
-    /// The actions of an event, for [`Session::watch`].
+    /// The actions of an event, for [`Script::play_in`].
     #[must_use]
     pub fn script(&self, event: Event) -> Option<&Script> {
         self.stage.as_ref()?.scripts.get(&event)?.as_ref().ok()

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use orrery_model::assignor::Partition;
 use orrery_model::base::cast::{u32_of, usize_of};
 use orrery_model::base::names::natural_key;
+use orrery_model::base::sort::Sort;
 use orrery_model::base::time::Millis;
 use orrery_model::client::impact::{START_UP_MS, UNASSIGNED_TRACKED_MAX, is_deleted};
 use orrery_model::client::ownership_log::{Cursors, Entry, OwnedPartitions, OwnershipLog};
@@ -92,7 +93,7 @@ pub(super) fn replay_entries<'l>(
         commits: Vec::new(),
     };
     let mut rows: Vec<_> = builder.rows.into_iter().map(row).collect();
-    rows.sort_by_cached_key(|row| natural_key(&row.partition.topic));
+    rows.order_by_cached_key(|row| natural_key(&row.partition.topic));
     Ownership {
         start: builder.start.unwrap_or(end),
         end,

@@ -145,7 +145,7 @@ impl<'g> Groups<'g> {
         groups
     }
 
-    pub fn len(&self) -> usize {
+    pub fn count(&self) -> usize {
         self.all.len()
     }
 }

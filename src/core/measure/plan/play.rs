@@ -96,7 +96,7 @@ pub async fn play<P: Progress>(
     let touched: BTreeSet<&Arc<str>> = moved().map(|moved| &moved.group_id).into_set();
     let plan = Plan {
         assumption: classes.assumption(),
-        groups: u32_of(classes.groups.len()),
+        groups: u32_of(classes.groups.count()),
         moved: run.moved_since(start.as_deref()),
         moves: classes.group_count(moved().map(|moved| &moved.group_id)),
         touched: classes.group_count(touched.iter().copied()),

@@ -113,7 +113,7 @@ impl Route {
         figure.add(name.at(x + PILL_PADDING, y).class("route-group"));
     }
 
-    /// Draws the stages as [`boxes`] with arrows between them, and returns the areas of their titles.
+    /// Draws the stages as `boxes` with arrows between them, and returns the areas of their titles.
     pub fn draw_boxes(
         &self,
         frame: Frame,

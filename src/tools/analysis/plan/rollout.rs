@@ -59,7 +59,7 @@ pub struct AnsweredRollout {
     pub rollout: Rollout,
     /// What the plan means.
     pub answer: Answer,
-    /// See [`PlanStart::draining`].
+    /// See [`Start::draining`](orrery_measure::plan::Start::draining).
     pub draining: Vec<String>,
     /// For each step in Apache Kafka, the partitions that it makes unavailable.
     pub unavailable: Vec<Vec<super::Unavailable>>,
@@ -245,7 +245,7 @@ async fn compare_variants<P: Progress>(
     for (period, variants) in grouped(variants) {
         // Without a period each group is its own class, so check the limit before classifying.
         let is_affordable = |classes| estimated_joins(classes, plan, 1) <= JOINS_MAX;
-        let classes = (period.is_some() || is_affordable(groups.len()))
+        let classes = (period.is_some() || is_affordable(groups.count()))
             .then(|| GroupClasses::of(groups, period));
         let classes = classes.filter(|classes| is_affordable(classes.representatives.len()));
         for (index, rule, variant, design) in variants {

@@ -46,7 +46,7 @@ impl TypeVisitor for Declarations {
 fn union<S: AsRef<str>>(name: &str, words: impl IntoIterator<Item = S>) -> String {
     let mut words =
         Vec::from_iter(words.into_iter().map(|word| format!("\n  | {:?}", word.as_ref())));
-    words.sort();
+    words.sort_unstable();
     words.dedup();
     format!("export type {name} ={};", words.concat())
 }
