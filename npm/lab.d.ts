@@ -1,5 +1,5 @@
 // `kaas-orrery/lab`: a simulated cluster that real Kafka clients can connect to. Node.js only.
-import type { ClusterEvent, Coverage, DesignRules, VolumeFile } from "./types.js";
+import type { ClusterEvent, Coverage, DesignRules, KaasVersion, VolumeFile } from "./types.js";
 
 export interface LabOptions {
   /** The simulated system. Defaults to the scenario's, and otherwise to `kaas`. */
@@ -10,8 +10,8 @@ export interface LabOptions {
   topics?: Record<string, number>;
   /** Broker settings, as in a scenario head: for example `{ groupInitialRebalanceDelayMs: 0 }`. */
   config?: Record<string, number | string | boolean>;
-  /** The release of kaas. The default is that of the scenario, and otherwise 0.3.7. */
-  version?: "0.3.7" | "0.3.63";
+  /** The release of kaas. The default is that of the scenario or the volume, and otherwise the newest. */
+  version?: KaasVersion;
   /** Changes to the rules of kaas. */
   rules?: DesignRules;
   /** A scenario to play first, as JSON text or an object. Its simulated consumers keep running. */
@@ -184,6 +184,8 @@ export interface RunOptions {
 /** A running lab. It keeps the process alive until it is closed. */
 export interface Lab {
   readonly flavor: "kaas" | "kafka";
+  /** The release of kaas. Null for Apache Kafka. */
+  readonly version: KaasVersion | null;
   /** Partition counts by topic. */
   readonly topics: Record<string, number>;
   /** The value for `bootstrap.servers`. */

@@ -480,7 +480,7 @@ export interface RuleVariants {
   bootstrap?: "always-true-until-swap" | "none";
 }
 
-/** Proposed changes, which kaas 0.3.7 does not have. The first value of each rule is that of kaas, and the default. */
+/** Proposed changes, which kaas does not have. The first value of each rule is that of kaas, and the default. */
 export interface ProposedRules {
   /** When a broker reads a group's offsets file. */
   offsetsLoad?: "on-join" | "if-uncached" | "after-move" | "always";

@@ -1,6 +1,7 @@
 // The option --kaas-version. --version is that of this command.
 import { Option } from "commander";
 
+import { KAAS_VERSIONS } from "../lib/kaas-versions.ts";
 import { sentence } from "../lib/messages.js";
 import type { ScenarioHead } from "../types.d.ts";
 import { oneOf } from "./usage.ts";
@@ -10,8 +11,8 @@ export interface VersionFlag {
 }
 
 export const versionOption = (help = "help-kaas-version") =>
-  new Option("--kaas-version <version>", sentence(help)).argParser((value) =>
-    oneOf(value, "--kaas-version", ["0.3.7", "0.3.63"]),
+  new Option("--kaas-version <version>", sentence(help, { versions: KAAS_VERSIONS.join(", ") })).argParser((value) =>
+    oneOf(value, "--kaas-version", KAAS_VERSIONS),
   );
 
 /** For a command that judges a real cluster. */

@@ -21,6 +21,7 @@ export async function startLab(options?: LabOptions): Promise<Lab> {
 
   const lab: Lab = {
     flavor: core.flavor() as Lab["flavor"],
+    version: (core.version() ?? null) as Lab["version"],
     get topics() {
       return JSON.parse(driver.run((core) => core.topics()));
     },

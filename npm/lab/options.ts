@@ -5,6 +5,7 @@ import { isIP } from "node:net";
 import type { LabOptions } from "../lab.d.ts";
 import * as check from "../lib/arguments.js";
 import { ask, refuse } from "../lib/error.js";
+import { KAAS_VERSIONS } from "../lib/kaas-versions.ts";
 import { SEED_MAX } from "../lib/learn.js";
 import { filesOf } from "../lib/scenarios.js";
 import { type Addresses, LOOPBACK } from "./listeners.ts";
@@ -80,7 +81,7 @@ function createCore(options: LabOptions): Core {
     if (ms !== undefined) check.integer(ms, name, 1, TIME_MS_MAX);
   }
   if (![undefined, "kaas", "kafka"].includes(flavor)) check.wrong(flavor, "flavor", '"kaas" or "kafka"');
-  if (![undefined, "0.3.7", "0.3.63"].includes(version)) check.wrong(version, "version", '"0.3.7" or "0.3.63"');
+  if (![undefined, ...KAAS_VERSIONS].includes(version)) check.wrong(version, "version", KAAS_VERSIONS.join(" | "));
   if (brokers !== undefined) check.integer(brokers, "brokers", 1, BROKERS_MAX);
   for (const [name, value] of Object.entries({ topics, config, rules })) {
     check.options(value, name, Object.keys(value ?? {}));

@@ -1,15 +1,17 @@
 //! Exhaustive state exploration of a small cluster.
 
 use js_sys::Function;
-use orrery_measure::answer::{sentence, then};
+use orrery_measure::answer::sentence;
 use orrery_model::base::messages::Message;
 use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::version::Version;
 use orrery_pictures::review;
 use orrery_results::simulation::{AgainstKaas, Explored};
 use orrery_review::Picture;
 use orrery_scenario as scenario;
 use orrery_scenario::overridden_rules;
-use orrery_session::{TimedDesign, VERSION};
+use orrery_scenario::value::in_version;
+use orrery_session::TimedDesign;
 use orrery_verify::counterexample::{Searched, Trade};
 use orrery_verify::explore::{Bounds, TwoSearches};
 use orrery_verify::keys;
@@ -25,7 +27,6 @@ use crate::rules::choose;
 
 /// Checks the guarantees under the rules of a scenario head, and then those in `rules`.
 /// `on_progress` gets the number of states so far. Changed rules are compared with kaas, which takes a second search.
-/// If neither the head nor `version` names a release, both are searched.
 /// It returns the JSON of `[result, svg]`. With `draws`, that is a figure of each counterexample.
 #[wasm_bindgen]
 #[expect(clippy::too_many_arguments, reason = "the options of the library")]
@@ -40,8 +41,7 @@ pub fn explore(
     on_progress: Option<Function>,
 ) -> Result<String, JsValue> {
     let head = scenario::read_json(head).map_err(in_argument("head"))?;
-    let has_version = version.is_some() || head.get(VERSION).is_some();
-    let head = scenario::scenario_from_head(head);
+    let head = scenario::scenario_from_head(in_version(head, Version::default()));
     let start = TimedDesign {
         design: head.map_err(in_argument("head"))?.design(),
         ..TimedDesign::default()
@@ -57,79 +57,24 @@ pub fn explore(
         }));
     let bounds = Bounds { brokers, groups, depth, states: STATES_MAX };
     let remarks = Vec::from_iter(remarks.iter().map(|text| text.text_in(locale())));
-    let other = (!has_version).then(|| chosen.in_version(design.version.other()).design);
     let mut searcher = Searcher { bounds, on_progress, last: None };
-    // In this order, the searches for ownership that are alike follow each other.
-    let mut own = Release::search(design, &mut searcher)?;
-    let mut other = (other.map(|other| Release::search(other, &mut searcher))).transpose()?;
-    for release in other.iter_mut().chain([&mut own]) {
-        release.compare_with_kaas(&mut searcher)?;
-    }
-    let svg = draws.then(|| draw(&Vec::from_iter(other.iter().chain([&own])), depth)).flatten();
-    let other_version = other.map(|other| Box::new(other.result(depth, remarks.clone())));
-    let result = Explored { other_version, ..own.result(depth, remarks) };
-    to_json(&(result, svg))
-}
-
-/// The searches of a design in one release.
-struct Release {
-    design: Rules,
-    own: [Searched; 2],
-    /// `None` if the design has no change.
-    kaas: Option<[Searched; 2]>,
-}
-
-impl Release {
-    fn search(design: Rules, searcher: &mut Searcher) -> Result<Self, JsValue> {
-        let (own, kaas) = (searcher.search(design)?, None);
-        Ok(Self { design, own, kaas })
-    }
-
-    fn compare_with_kaas(&mut self, searcher: &mut Searcher) -> Result<(), JsValue> {
-        if !self.design.is_kaas() {
-            self.kaas = Some(searcher.search(self.design.released())?);
-        }
-        Ok(())
-    }
-
-    /// The trade in the first `searches` of its searches.
-    fn trade(&self, searches: usize) -> Trade<'_> {
-        let kaas = self.kaas.as_ref().unwrap_or(&self.own);
-        Trade::of(self.own.iter().take(searches), kaas)
-    }
-
-    fn conclusion(&self, depth: u32) -> Message {
-        self.trade(self.own.len()).conclusion(self.design, depth)
-    }
-
-    fn result(self, depth: u32, remarks: Vec<String>) -> Explored {
-        let trade = self.trade(self.own.len());
-        let against_kaas = self.kaas.is_some().then(|| AgainstKaas {
-            conclusion: self.conclusion(depth).text_in(locale()),
-            repaired: trade.repaired(),
-            broken: trade.broken(),
-        });
-        let [offsets, ownership] = self.own.map(|searched| localized(searched.report));
-        Explored {
-            ownership,
-            offsets,
-            remarks,
-            against_kaas,
-            version: self.design.version,
-            other_version: None,
-        }
-    }
-}
-
-/// The counterexamples of each release. Those about ownership are the same in both, and are drawn once.
-fn draw(releases: &[&Release], depth: u32) -> Option<String> {
-    let conclusions = releases.iter().map(|own| sentence(own.conclusion(depth)));
-    let sequences = releases.iter().enumerate().flat_map(|(index, release)| {
-        let searches = if index == 0 { release.own.len() } else { 1 };
-        release.trade(searches).sequences()
+    let own = searcher.search(design)?;
+    let kaas = (!design.is_kaas()).then(|| searcher.search(design.released())).transpose()?;
+    let trade = Trade::of(own.iter(), kaas.as_ref().unwrap_or(&own));
+    let conclusion = trade.conclusion(design, depth);
+    let svg = draws.then(|| {
+        let sequences = trade.sequences().into_iter();
+        let pictures = Vec::from_iter(sequences.map(|(title, own)| Picture::Events(title, own)));
+        review::svg(&sentence(conclusion.clone()), &pictures, locale())
     });
-    let pictures = Vec::from_iter(sequences.map(|(title, events)| Picture::Events(title, events)));
-    Some(review::svg(&conclusions.reduce(then)?, &pictures, locale()))
+    let against_kaas = kaas.is_some().then(|| AgainstKaas {
+        conclusion: conclusion.text_in(locale()),
+        repaired: trade.repaired(),
+        broken: trade.broken(),
+    });
+    let [offsets, ownership] = own.map(|searched| localized(searched.report));
+    let result = Explored { ownership, offsets, remarks, against_kaas, version: design.version };
+    to_json(&(result, svg))
 }
 
 struct Searcher {

@@ -1,7 +1,7 @@
 //! The comparison of a design with kaas.
 
 use js_sys::Function;
-use orrery_analysis::volume::{File, RunningVersion, Volume};
+use orrery_analysis::volume::{File, Volume};
 use orrery_model::base::collect::Collect;
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::{Locale, Message};
@@ -17,7 +17,7 @@ use wasm_bindgen::prelude::*;
 use crate::error::in_argument;
 use crate::files::{JsFile, contents};
 use crate::output::Output;
-use crate::rules::choose;
+use crate::rules::{choose, parse_version};
 
 /// Compares a design with kaas on a scenario's cluster, or else on that of the files. `rules` changes the scenario's own.
 /// `on_progress` gets the number of simulations and searches that are done, and their total.
@@ -44,19 +44,20 @@ pub fn compare_design(
     }
     let refused = |error: SessionError| in_argument("cluster")(error.0);
     let files = Vec::from_iter(files.into_iter().map(File::from));
-    let running = match text {
-        Some(_) => RunningVersion::Unknown,
-        None => Volume::read(files.clone()).version,
-    };
-    let mut files = contents(files);
-    files.retain(|(path, _)| !is_secret(path));
     let job = match text {
         Some(text) => {
+            let mut files = contents(files);
+            files.retain(|(path, _)| !is_secret(path));
             let options = ParseOptions { snapshot: &files, ..ParseOptions::default() };
             let scenario = scenario::parse_with(&text, options).map_err(in_argument("cluster"))?;
             Session::open(&scenario, None)
         }
-        None => Session::of_volume(files.into_iter().into_map(), running.simulated()),
+        None => {
+            let (mut volume, mut extras) = Volume::read_copy(files.clone(), Locale::English);
+            extras.given_version = version.as_deref().map(parse_version).transpose()?;
+            volume.identify(&extras);
+            Session::of_volume(volume.texts(&files), volume.version.simulated())
+        }
     };
     // The review simulates the cluster itself, so it needs only the session's actions.
     let opened = job.map_err(refused)?;

@@ -5,7 +5,7 @@
 use std::collections::BTreeSet;
 
 use orrery_analysis::registry::{self, Versions};
-use orrery_analysis::volume::{RunningVersion, Severity};
+use orrery_analysis::volume::Severity;
 use orrery_measure::answer::{Step, System, Target, sections, then};
 use orrery_model::base::messages::{Catalogue, Key, Locale};
 use orrery_model::protocol::version::Version;
@@ -34,7 +34,7 @@ fn the_findings_reference_is_up_to_date() {
         With `fullnameOverride`, write that name for `${RELEASE:?}-kaas`. Creating or deleting a topic can move a few partition leaders.\n\n\
         | Code | Severity | kaas |",
         ["Error.", "Warning.", "Note."],
-        ["Why it matters:", "What to do:", "What to do in kaas 0.3.63 instead:"],
+        ["Why it matters:", "What to do:", "What to do in the newest kaas instead:"],
     );
     generated_page(
         "FINDINGS",
@@ -52,7 +52,7 @@ fn the_findings_reference_is_up_to_date() {
         设置了 `fullnameOverride` 时，用该名称代替 `${RELEASE:?}-kaas`。创建或删除主题可能迁移少量分区的 leader。\n\n\
         | 代码 | 严重程度 | kaas |",
         ["错误。", "警告。", "提示。"],
-        ["为何重要：", "处理方法：", "在 kaas 0.3.63 中改用以下方法："],
+        ["为何重要：", "处理方法：", "在最新版 kaas 中改用以下方法："],
     );
     generated_page(
         "FINDINGS",
@@ -80,10 +80,13 @@ fn reference(
             Severity::Info => info,
         };
         let label = severity.trim_end_matches(['.', '。']);
-        let versions = match kind.versions {
-            Versions::Until(only) | Versions::Since(only) => only.as_str().to_owned(),
-            Versions::Both | Versions::Differently => Version::ALL.map(Version::as_str).join(", "),
+        let has_it = |version: &Version| match kind.versions {
+            Versions::With(behaviour) => version.has(behaviour),
+            Versions::Without(behaviour) => !version.has(behaviour),
+            Versions::All | Versions::By(_) => true,
         };
+        let versions = Version::ALL.into_iter().filter(has_it).map(Version::as_str);
+        let versions = Vec::from_iter(versions).join(", ");
         table += &format!("| [{code}](#{code}) | {label} | {versions} |\n");
         entries += &format!(
             "\n## {code}\n\n**{severity}** {}\n\n**{impact}** {}\n\n**{action}**\n",
@@ -92,7 +95,7 @@ fn reference(
         );
         let steps = kind.step_templates();
         entries += &listed(&steps, locale);
-        let later = kind.step_templates_in(RunningVersion::Known(Version::V0_3_63));
+        let later = kind.step_templates_in(Version::default().into());
         let actions = |steps: &[Step]| Vec::from_iter(steps.iter().map(|step| step.action.text()));
         if actions(&later) != actions(&steps) {
             entries += &format!("\n**{later_action}**\n{}", listed(&later, locale));

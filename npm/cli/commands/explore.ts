@@ -20,7 +20,7 @@ export function exploreCommand(): Command {
     .summary(sentence("help-explore"))
     .description(sentence("help-explore-details"))
     .argument("[file]", sentence("help-explore-file"))
-    .addOption(versionOption("help-explore-version"))
+    .addOption(versionOption())
     .addOption(ruleOption())
     .option("--depth <n>", sentence("help-explore-depth"))
     .addOption(figureFormatOption())

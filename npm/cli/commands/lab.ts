@@ -113,7 +113,8 @@ async function serve(lab: Lab, options: Options, service: RunOptions): Promise<v
   }
 }
 
-function summary({ flavor, brokers, topics }: Lab): string {
+function summary({ flavor: system, version, brokers, topics }: Lab): string {
+  const flavor = version ? `${system} ${version}` : system;
   const all = Object.entries(topics).map(([name, partitions]) => `${name}:${partitions}`);
   return sentence("lab-summary", { flavor, brokers: brokers.length, topics: firstFew(all, SHOWN_TOPICS) || "-" });
 }

@@ -62,6 +62,10 @@ impl Lab {
         self.0.flavor().as_str().to_owned()
     }
 
+    pub fn version(&self) -> Option<String> {
+        Some(self.0.version()?.as_str().to_owned())
+    }
+
     pub fn topics(&self) -> Result<String, JsValue> {
         to_json(self.0.simulation().cluster().partition_counts())
     }

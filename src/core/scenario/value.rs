@@ -160,9 +160,9 @@ pub fn with(mut json: Json, key: &str, value: Json) -> Json {
     json
 }
 
-/// A head that means this release of kaas, unless it names its own.
+/// A head that means this release of kaas, unless it names its own or is for Apache Kafka.
 pub fn in_version(head: Json, version: Version) -> Json {
-    match head.get("version").is_some() || version == Version::default() {
+    match head.get("version").is_some() || text_of(&head, "flavor") == Some("kafka") {
         true => head,
         false => with(head, "version", string(version.as_str())),
     }

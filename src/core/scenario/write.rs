@@ -61,7 +61,7 @@ struct HeadFields<'h> {
     recording: Option<bool>,
 }
 
-/// The head as JSON, without the fields that have their default.
+/// The head as JSON, with its version, and without the other fields that have their default.
 pub fn head_json(head: &Head) -> Json {
     let setup = &head.setup;
     let rules = setup.rules;
@@ -71,7 +71,7 @@ pub fn head_json(head: &Head) -> Json {
         title: &head.title,
         about: unless_default(&head.about),
         flavor: head.flavor.as_str(),
-        version: unless_default(&rules.version),
+        version: (head.flavor == Flavor::Kaas).then_some(&rules.version),
         brokers: unless_default(&setup.brokers),
         topics: setup.topics.as_ref(),
         config: unless_default(&setup.config).map(changed_settings),
@@ -112,10 +112,7 @@ fn changed_settings(config: &Config) -> Map<String, Value> {
 
 /// A scenario or its head with the version and the rule variants of a design.
 pub fn with_design(file: Json, design: Rules) -> Json {
-    let file = match unless_default(&design.version) {
-        Some(version) => value::with(file, "version", string(version.as_str())),
-        None => value::without(&file, &["version"]),
-    };
+    let file = value::with(file, "version", string(design.version.as_str()));
     value::with(file, "rules", changed_rules(design).into())
 }
 

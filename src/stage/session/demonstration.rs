@@ -22,7 +22,7 @@ impl Session {
         let broker = || "kaas-1".into();
         let pin = |to: &str| Edit::Pin { groups: vec!["billing".into()], broker: Some(to.into()) };
         let new_topic = Edit::CreateTopic { topic: "invoices".into(), partitions: 1 };
-        let mut head = healthy_brokers("kaas", 3, Version::LATEST)?.source;
+        let mut head = healthy_brokers("kaas", 3, Version::default())?.source;
         let edits = match DesignRule::of(rule) {
             Some(DesignRule::FirstEntry) => vec![new_topic],
             Some(DesignRule::RetireEntry) => {

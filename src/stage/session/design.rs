@@ -19,7 +19,7 @@ pub const VERSION: &str = "version";
 /// The longest interval that a design can set.
 const INTERVAL_MAX_MS: Millis = 60_000;
 
-/// A design with its intervals. The default is kaas 0.3.7.
+/// A design with its intervals. The default is the newest kaas.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TimedDesign {
     /// The rules.

@@ -195,7 +195,7 @@ fn origin_of(scenario: &Scenario, files: Files, seed: Option<u64>) -> Result<Ori
         source = with(source, "brokers", json!(setup.brokers).into());
         source = with(source, "topics", json!(setup.topics).into());
     }
-    Origin::new(source, files)
+    Ok(Origin::new(source, files)?.compared_with(setup.rules.version))
 }
 
 /// Separates a file's own steps from the marked edits.

@@ -41,7 +41,7 @@ impl Session {
     /// # Errors
     /// None in practice, because the input is constant.
     pub fn example() -> Result<Self, SessionError> {
-        Self::example_in(Version::LATEST)
+        Self::example_in(Version::default())
     }
 
     /// The same in this release.
@@ -75,7 +75,7 @@ impl Session {
     /// # Errors
     /// There are none, or too many.
     pub fn with_brokers(count: u32) -> Result<Self, SessionError> {
-        Self::blank(count, Systems::Kaas, Version::LATEST)?.finish()
+        Self::blank(count, Systems::Kaas, Version::default())?.finish()
     }
 
     /// The same in these systems and this release of kaas. For Apache Kafka alone, the brokers are not named after kaas.

@@ -10,6 +10,7 @@ use orrery_model::base::time::Millis;
 use orrery_model::kaas::command::{Clock, Setup};
 use orrery_model::kafka::cluster as kafka;
 use orrery_model::protocol::Elections;
+use orrery_model::protocol::version::Version;
 use orrery_model::sim::Simulation;
 use orrery_scenario::value::unsigned;
 use orrery_scenario::{Flavor, Head, Scenario, is_touch_step, scenario_from_head};
@@ -52,6 +53,14 @@ impl Origin {
         let topics = start.cluster().partition_counts().iter();
         head.setup.topics = Some(topics.map(|(name, count)| (name.to_string(), *count)).into_map());
         Ok(Self { source, head, start, steps: Vec::new(), actions: Vec::new() })
+    }
+
+    /// Sets the release of kaas for an origin in Apache Kafka, whose head cannot name one.
+    pub(super) fn compared_with(mut self, version: Version) -> Self {
+        if self.head.flavor == Flavor::Kafka {
+            self.head.setup.rules.version = version;
+        }
+        self
     }
 
     pub(super) fn with_steps(self, steps: Vec<Json>) -> Self {

@@ -9,6 +9,7 @@ use orrery_measure::ownership::Workload;
 use orrery_model::base::json::{self, Json};
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
+use orrery_model::protocol::version::Version;
 use orrery_scenario::value::without_duplicates;
 use orrery_scenario::written::ClusterCommand::{self, Kill, Leader};
 use orrery_scenario::written::{ClusterStep, WrittenStep};
@@ -28,6 +29,9 @@ use crate::keys;
 pub struct Record {
     /// A branch shares the head and the steps of its session, and stores neither.
     head: Option<Verbatim>,
+    /// The release of kaas, if the head names none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    version: Option<Version>,
     steps: Vec<Verbatim>,
     end: Millis,
     changes: Vec<(StoredChange, Millis)>,
@@ -77,6 +81,8 @@ impl Session {
         let changes = history.changes.entries().iter();
         Record {
             head: Some(Verbatim(history.origin.source.clone())),
+            version: (history.origin.source.get("version").is_none())
+                .then_some(history.origin.head.setup.rules.version),
             steps: verbatim(&history.origin.steps),
             end: history.end,
             changes: changes.map(|(change, end)| (change.into(), *end)).collect(),
@@ -99,7 +105,9 @@ impl Session {
         let head =
             record.head.take().map_or_else(|| Json::from(serde_json::json!({})), |head| head.0);
         let steps = plain(std::mem::take(&mut record.steps));
-        record.into_job(&EditHistory::new(Origin::new(head, files)?.with_steps(steps), 0))
+        let origin =
+            Origin::new(head, files)?.compared_with(record.version.unwrap_or(Version::UNNAMED));
+        record.into_job(&EditHistory::new(origin.with_steps(steps), 0))
     }
 
     /// Opens the second scenario of a format 1 link, and runs it at least until `time`.
@@ -138,7 +146,7 @@ impl Record {
     }
 
     pub(super) fn into_branch(self) -> Self {
-        Self { head: None, steps: Vec::new(), ..self }
+        Self { head: None, version: None, steps: Vec::new(), ..self }
     }
 
     fn into_job(self, unedited: &EditHistory) -> Result<Job, SessionError> {

@@ -13,7 +13,7 @@ pub enum Section {
     Basics,
     /// Incidents that any Kafka user can have.
     Incidents,
-    /// Where kaas 0.3.63 differs from Kafka.
+    /// Where kaas differs from Kafka.
     Kaas,
     /// The behaviour of old releases.
     History,

@@ -57,6 +57,7 @@ use orrery_measure::arguments::ArgumentError;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::{Millis, TimerQueue};
 use orrery_model::protocol::event::Event;
+use orrery_model::protocol::version::Version;
 use orrery_model::sim::Simulation;
 use orrery_scenario::{Flavor, parse, read_json};
 
@@ -157,6 +158,12 @@ impl Lab {
     #[must_use]
     pub const fn flavor(&self) -> Flavor {
         self.backend.flavor
+    }
+
+    /// The release of kaas, if that is the system.
+    #[must_use]
+    pub fn version(&self) -> Option<Version> {
+        Some(self.backend.simulation().system().kaas().ok()?.design().version)
     }
 
     /// The registered brokers, by node id. Those that are up should accept connections.

@@ -7,7 +7,7 @@ use orrery_model::base::json::Json;
 use orrery_model::base::limits::{BROKERS_MAX, within};
 use orrery_model::base::messages::Message;
 use orrery_model::protocol::version::Version;
-use orrery_scenario::value::{brief_text, number, string, with};
+use orrery_scenario::value::{brief_text, in_version, number, string, with};
 use orrery_scenario::written::{ClusterStep, WrittenStep};
 use orrery_scenario::{Flavor, Scenario, head_from_json, setting_names};
 use orrery_session::{Files, Prelude, Session};
@@ -131,7 +131,7 @@ impl Options {
         let topics = self.topics.as_ref().map_or(json!({"events": 6}), |topics| json!(topics));
         let head =
             json!({"flavor": system, "brokers": brokers, "topics": topics, "elections": "auto"});
-        Ok(Prelude::empty(flavor, head.into()))
+        Ok(Prelude::empty(flavor, in_version(head.into(), Version::default())))
     }
 }
 

@@ -8,6 +8,7 @@ use orrery_measure::answer::{Layout, Side, Tone, Worse, sections, then, variable
 use orrery_model::base::doc::Doc;
 use orrery_model::base::markdown;
 use orrery_model::base::messages::{Locale, Message};
+use orrery_model::protocol::version::Version;
 use serde::Serialize;
 
 /// What a result means, in the words of the command and the page. Sentences may be reworded, so decide by the other fields.
@@ -23,6 +24,8 @@ pub struct Answer {
     /// The command's second line, which has the action of step 1 if the steps begin with a repair.
     pub first_action: Option<String>,
     pub reason: Option<String>,
+    /// The release of kaas that was simulated. Null if none was.
+    pub kaas_version: Option<Version>,
     /// Every kind of harm in a real cluster or a plan, by urgency and then in the order of repair. A simulation has only `costs`.
     pub harms: Vec<Harm>,
     /// The side of a comparison on which consumers fare worse; null if the result is no comparison. `diff` asks only whether `after` is worse.
@@ -174,6 +177,7 @@ impl Answer {
             conclusion: text(&answer.conclusion),
             first_action: answer.first_action().as_ref().map(text),
             reason: answer.reason.as_ref().map(text),
+            kaas_version: answer.release,
             harms: answer.harms.iter().map(harm).collect(),
             worse: answer.worse,
             costs: costs(&answer.costs, locale),

@@ -153,8 +153,7 @@ fn of_volume(
         (kaas::explain(&view, group, &options.rules), notes(volume, group));
     let mut findings = analyzed.group_findings(volume, group);
     let mut limits = options.limits.unwrap_or_else(|| analyzed.report.verdict.unchecked.clone());
-    let matters = (findings.iter()).any(|one| one.kind.matters() && one.kind.depends_on_version());
-    limits.extend(version::limit(volume.version, matters));
+    limits.extend(version::limit(volume.version, findings.iter().map(|one| one.kind)));
     if options.redact {
         snapshot.redaction(volume).clone().explanation(
             &mut lookup,

@@ -235,6 +235,7 @@ impl DesignReview {
                         answer.conclusion.text_in(layout.locale),
                         answer.tone.style(),
                     )];
+                    blocks.extend(answer.release_note().map(|note| layout.line(note, None)));
                     blocks.extend(
                         comparison
                             .conclusion

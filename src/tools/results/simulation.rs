@@ -115,10 +115,8 @@ pub struct Explored {
     pub remarks: Vec<String>,
     /// Null unless a rule is changed.
     pub against_kaas: Option<AgainstKaas>,
-    /// The release of kaas that was searched. Like a scenario's, it is 0.3.7 unless one is given.
+    /// The release of kaas that was searched.
     pub version: Version,
-    /// The same for the other release. Null if a version is given.
-    pub other_version: Option<Box<Explored>>,
 }
 
 /// How changed rules compare with kaas.

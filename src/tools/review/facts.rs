@@ -56,8 +56,6 @@ pub(crate) struct Facts<'r> {
     pub(crate) disputed: (u32, Option<u32>),
     /// What happens to stored offsets in kaas, and in the design.
     pub(crate) offsets: [Option<&'r Column>; 2],
-    /// The same for each repair, and for the other release.
-    pub(crate) table: &'r Table,
 }
 
 /// Whether chance explains the difference between two counts of groups.
@@ -160,7 +158,6 @@ impl Review {
             disputed,
             design,
             offsets: both.map(|own| self.trial(own).map(|trial| &trial.offsets)),
-            table: &self.table,
         }
     }
 

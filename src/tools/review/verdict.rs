@@ -122,18 +122,9 @@ impl Facts<'_> {
         }
     }
 
-    /// What the release has repaired and what it has left, or else how many guarantees it breaks.
+    /// How many guarantees the release breaks.
     fn of_kaas(&self) -> Message {
         let version = self.design.design.version;
-        let left = (self.table.columns.first()).and_then(|own| own.losses().next());
-        if let Some((repaired, left)) = self.table.repaired_by_release().zip(left) {
-            return Message::new(keys::REVIEW_RELEASE_REPAIRS)
-                .with("version", version.as_str())
-                .with("other", repaired.design.version.as_str())
-                .with("repaired", vec![repaired.situation.clause()])
-                .with("loss", vec![left.word()])
-                .with("left", vec![left.situation.clause()]);
-        }
         let key = match self.has_risk(Metric::OffsetsAtRisk) {
             [true, _] => keys::REVIEW_KAAS_LOSES,
             [false, _] => keys::REVIEW_KAAS_BREAKS,
@@ -211,7 +202,7 @@ impl Comparison {
         let mut answer = Answer::new(self.tone, self.conclusion.clone()?);
         (answer.reason, answer.limits, answer.notes) =
             (self.reason(), self.limits.clone(), self.remarks.clone());
-        Some(answer)
+        Some(Answer { release: Some(self.version), ..answer })
     }
 
     /// The answer that begins with the result of [`Self::gate`].

@@ -223,7 +223,7 @@ impl Matrix {
         cells.map(|cell| cell?.is_broken()).collect()
     }
 
-    /// How many guarantees each release keeps, and how far that was searched.
+    /// How many guarantees the release keeps, and how far that was searched.
     #[must_use]
     pub fn summary(&self) -> Option<Message> {
         let (kaas, broken) = self.columns.first().zip(self.broken(0))?;
@@ -231,17 +231,10 @@ impl Matrix {
             Subject::Offsets => keys::MATRIX_OFFSETS_SUMMARY,
             Subject::Ownership => keys::MATRIX_OWNERSHIP_SUMMARY,
         };
-        let holding = |broken: &[bool]| broken.iter().filter(|is_broken| !**is_broken).count();
-        let release = kaas.design.version.other();
-        let other = (self.columns.iter())
-            .position(|own| own.design == Rules::of(release))
-            .and_then(|index| self.broken(index))
-            .map_or("none".to_owned(), |broken| holding(&broken).to_string());
+        let holding = broken.iter().filter(|is_broken| !**is_broken).count();
         let text = Message::new(key)
             .with("version", kaas.design.version.as_str())
-            .with("release", release.as_str())
-            .with("other", other)
-            .with("hold", u64_of(holding(&broken)))
+            .with("hold", u64_of(holding))
             .with("count", u64_of(broken.len()));
         Some(text.with("states", kaas.states?).with("depth", u64_of(kaas.depth?)))
     }

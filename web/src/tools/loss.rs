@@ -3,7 +3,7 @@
 use orrery_measure::answer::Answer;
 use orrery_model::kaas::cluster::Loss;
 use orrery_model::protocol::rules::Rules;
-use orrery_model::protocol::version::Version;
+use orrery_model::protocol::version::{Behaviour, Version};
 use orrery_review::Picture;
 use orrery_verify::offsets::Names;
 use orrery_verify::offsets::situation::Situation;
@@ -60,7 +60,7 @@ pub fn LossLink(props: &LossLinkProps) -> Html {
 
 /// The link for a release of kaas, if the answer concerns lost offsets.
 pub fn erasure_link(answer: &Answer, version: Version) -> Html {
-    let label = match version.behaviour().loads_on_use {
+    let label = match version.has(Behaviour::LoadsOnUse) {
         true => keys::STORY_REWIND,
         false => keys::STORY_ERASURE,
     };

@@ -3,7 +3,7 @@
 ## Help. commander wraps long lines to the terminal. The details of a command end its help.
 
 help-program =
-    Shows which broker coordinates a consumer group in kaas (0.3.63 and 0.3.7) and Apache Kafka 4.4.0, and why. Only copy and guard reach a cluster: they read it through your kubectl or Kafka scripts, and guard runs the step that you give it. A volume's credentials are never opened. Results go to stdout, diagnostics to stderr. NO_COLOR turns colour off.
+    Shows which broker coordinates a consumer group in kaas and Apache Kafka 4.4.0, and why. Only copy and guard reach a cluster: they read it through your kubectl or Kafka scripts, and guard runs the step that you give it. A volume's credentials are never opened. Results go to stdout, diagnostics to stderr. NO_COLOR turns colour off.
 
     Exit codes: 0 success, 1 failed check, 2 bad input, 3 simulation limit reached.
 help-title = { $title }:
@@ -137,7 +137,7 @@ help-twin-fail-on = with --rule: "worse" exits with 1 if anything is worse than 
 help-twin-details =
     Runs a scenario in both systems, counts the responses that clients receive, and marks each difference as by design or a defect. In Kafka, a dead broker is replaced after 9 seconds unless it is back by then.
 
-    With --rule, it compares kaas with that design instead, on the cluster of a scenario or of a volume snapshot. It simulates crashes, a rolling restart and scaling, searches for broken guarantees, and checks the upgrade itself. --all adds the costs and the counterexamples. These changes are proposals, except that kaas 0.3.63 comes close to offsetsLoad=if-uncached:
+    With --rule, it compares kaas with that design instead, on the cluster of a scenario or of a volume snapshot. It simulates crashes, a rolling restart and scaling, searches for broken guarantees, and checks the upgrade itself. --all adds the costs and the counterexamples. These changes are proposals, except that kaas has adopted offsetsLoad=if-uncached:
       offsetsLoad=if-uncached|after-move|always
       commitCheck=member
       failoverPin=fallback
@@ -151,8 +151,8 @@ help-twin-details =
       kaas-orrery twin snapshot/ --rule offsetsLoad=after-move
 help-twin-file = scenario file for either system; with --rule, also a volume snapshot
 help-rule = a changed rule of kaas, such as offsetsLoad=after-move; repeatable
-help-kaas-version = the release of kaas: 0.3.7 or 0.3.63 (default: the scenario's, or else 0.3.7)
-help-running-version = the release of kaas, if the image tags do not show it: 0.3.7 or 0.3.63 (default: problems of both count)
+help-kaas-version = the release of kaas: { $versions } (default: the scenario's or the snapshot's, or else the newest)
+help-running-version = the release of kaas: { $versions } (default: what the image tags or the files show)
 
 help-open = serve the web interface on 127.0.0.1
 help-open-details =
@@ -264,7 +264,6 @@ help-explore-details =
       kaas-orrery explore --depth 4
       kaas-orrery explore --rule offsetsLoad=after-move
 help-explore-file = scenario whose "rules" to use (default: the rules of kaas)
-help-explore-version = the release of kaas: 0.3.7 or 0.3.63 (default: the one that the scenario names, or else both)
 help-explore-depth = maximum number of events, 1 to 9 (default: 6)
 
 help-learn = work through on-call lessons
@@ -585,13 +584,11 @@ twin-difference = { $differs ->
 ## explore
 
 explore-title = kaas { $version } violates { $violated } of { $count } invariants
-explore-both = { $first }. { $second }
 explore-compared = { $conclusion } ({ $rules })
-explore-repaired = Repaired in { $version }, up to this depth: { $invariant }
-explore-newly-broken = Only unchanged kaas { $version } keeps: { $invariant }
-explore-only-kept = Holds only in { $version }, up to this depth: { $invariant }
+explore-repaired = Repaired, up to this depth: { $invariant }
+explore-newly-broken = Only unchanged kaas keeps: { $invariant }
 explore-bounds = { $subject ->
-    [offsets] Offsets in { $version }
+    [offsets] Offsets
    *[ownership] Ownership
 }: checked { $states ->
     [one] 1 state
@@ -601,14 +598,8 @@ explore-bounds = { $subject ->
    *[other] { $groups } groups
 }, up to depth { $depth }.
 explore-holds = Invariants that hold in all these states
-explore-violated-in = Violated in { $version ->
-    [both] both releases
-   *[one] { $version }
-}: { $invariant }
-explore-deeper = Violated in { $version ->
-    [both] both releases
-   *[one] { $version }
-} after { $events } events, with one group on two brokers: { $invariant }
+explore-violated = Violated: { $invariant }
+explore-deeper = Violated after { $events } events, with one group on two brokers: { $invariant }
 
 ## learn
 

@@ -3,7 +3,7 @@
 ## Help. commander wraps long lines to the terminal. The details of a command end its help.
 
 help-program =
-    显示 kaas（0.3.63 和 0.3.7）和 Apache Kafka 4.4.0 中由哪个 broker 协调消费者组，以及原因。 只有 copy 和 guard 会访问集群： 它们通过你的 kubectl 或 Kafka 脚本读取集群， guard 还会运行你给出的步骤。 从不打开卷中的凭据。 结果写入 stdout，诊断信息写入 stderr。 设置 NO_COLOR 可关闭颜色。
+    显示 kaas 和 Apache Kafka 4.4.0 中由哪个 broker 协调消费者组，以及原因。 只有 copy 和 guard 会访问集群： 它们通过你的 kubectl 或 Kafka 脚本读取集群， guard 还会运行你给出的步骤。 从不打开卷中的凭据。 结果写入 stdout，诊断信息写入 stderr。 设置 NO_COLOR 可关闭颜色。
 
     退出码：0 成功，1 检查未通过，2 输入有误，3 达到模拟上限。
 help-title = { $title ->
@@ -143,7 +143,7 @@ help-twin-fail-on = 与 --rule 一起使用：若有任何方面比 kaas 差，"
 help-twin-details =
     在两个系统中运行场景，统计客户端收到的响应， 并标明每项差异是设计使然还是缺陷。 在 Kafka 中，宕机的 broker 若 9 秒内未恢复即被接替。
 
-    带 --rule 时，改为在场景或卷快照的集群上将该设计与 kaas 对比： 模拟崩溃、滚动重启和扩缩容，搜索被打破的保证，并检查升级过程本身。 --all 会附上代价和反例。 以下改动都是提案，只有 offsetsLoad=if-uncached 与 kaas 0.3.63 的做法接近：
+    带 --rule 时，改为在场景或卷快照的集群上将该设计与 kaas 对比： 模拟崩溃、滚动重启和扩缩容，搜索被打破的保证，并检查升级过程本身。 --all 会附上代价和反例。 以下改动都是提案，只有 offsetsLoad=if-uncached 已被 kaas 采纳：
       offsetsLoad=if-uncached|after-move|always
       commitCheck=member
       failoverPin=fallback
@@ -157,8 +157,8 @@ help-twin-details =
       kaas-orrery twin snapshot/ --rule offsetsLoad=after-move
 help-twin-file = 任一系统的场景文件；带 --rule 时也可以是卷快照
 help-rule = kaas 的一条改动后的规则，例如 offsetsLoad=after-move；可重复
-help-kaas-version = kaas 的版本：0.3.7 或 0.3.63（默认：场景中的版本，否则为 0.3.7）
-help-running-version = kaas 的版本，用于镜像标签未表明版本时：0.3.7 或 0.3.63（默认：两个版本的问题都计算在内）
+help-kaas-version = kaas 的版本：{ $versions }（默认：场景或快照的版本，否则为最新版本）
+help-running-version = kaas 的版本：{ $versions }（默认：镜像标签或文件表明的版本）
 
 help-open = 在 127.0.0.1 上提供页面
 help-open-details =
@@ -270,7 +270,6 @@ help-explore-details =
       kaas-orrery explore --depth 4
       kaas-orrery explore --rule offsetsLoad=after-move
 help-explore-file = 使用该场景的 "rules"（默认：kaas 的规则）
-help-explore-version = kaas 的版本：0.3.7 或 0.3.63（默认：场景中写明的版本，否则两个都搜索）
 help-explore-depth = 最大事件数，1 到 9（默认：6）
 
 help-learn = 学习值班课程
@@ -585,24 +584,16 @@ twin-difference = { $differs ->
 ## explore
 
 explore-title = kaas { $version } 违反了 { $count } 个不变式中的 { $violated } 个
-explore-both = { $first }。{ $second }
 explore-compared = { $conclusion }（{ $rules }）
-explore-repaired = 在此深度内，{ $version } 中已修复：{ $invariant }
-explore-newly-broken = 只有未修改的 kaas { $version } 满足：{ $invariant }
-explore-only-kept = 在此深度内只有 { $version } 满足：{ $invariant }
+explore-repaired = 在此深度内已修复：{ $invariant }
+explore-newly-broken = 只有未改动的 kaas 能保持：{ $invariant }
 explore-bounds = { $subject ->
-    [offsets] { $version } 的 Offset
+    [offsets] Offset
    *[ownership] 归属
 }：已检查 { $brokers } 个 broker、{ $groups } 个消费者组的 { $states } 个状态，最大深度 { $depth }。
 explore-holds = 在所有这些状态下都成立的不变式
-explore-violated-in = { $version ->
-    [both] 两个版本都
-   *[one] { $version }{ " " }
-}违反：{ $invariant }
-explore-deeper = 在两个 broker、一个组时，经过 { $events } 个事件后，{ $version ->
-    [both] 两个版本都
-   *[one] { $version }{ " " }
-}违反：{ $invariant }
+explore-violated = 违反：{ $invariant }
+explore-deeper = 在两个 broker、一个组时，经过 { $events } 个事件后违反：{ $invariant }
 
 ## learn
 

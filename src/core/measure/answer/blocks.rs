@@ -86,6 +86,7 @@ impl Answer {
         let mut blocks = vec![Block::title(layout.say(title), self.tone.style())];
         blocks.extend(self.first_action().map(|action| layout.line(action, Style::Strong)));
         blocks.extend(rest.map(|rest| paragraph(rest, None, self.marks_code)));
+        blocks.extend(self.release_note().map(|note| layout.line(note, Style::Dim)));
         blocks
     }
 

@@ -296,8 +296,8 @@ impl Command {
             }
             Self::PrintOffsets(group) => {
                 let path = group.as_deref().and_then(|id| {
-                    let [old, new] = Version::ALL.map(|version| version.offsets_path(id));
-                    old.filter(|old| Some(old) == new.as_ref())
+                    let [path, others @ ..] = Version::ALL.map(|version| version.offsets_path(id));
+                    path.filter(|path| others.iter().all(|other| other.as_ref() == Some(path)))
                 });
                 shell.in_pod("cat ") + &shell.file(path.as_deref())
             }

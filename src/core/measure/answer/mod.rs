@@ -20,6 +20,7 @@ mod target;
 mod urgency;
 
 use orrery_model::base::messages::{Key, Message};
+use orrery_model::protocol::version::Version;
 use serde::Serialize;
 
 use crate::keys;
@@ -56,6 +57,8 @@ pub struct Answer {
     pub conclusion: Message,
     /// One sentence on why.
     pub reason: Option<Message>,
+    /// The release of kaas that was simulated.
+    pub release: Option<Version>,
     /// Every kind of harm in a real cluster or a plan, in the order of repair. A simulation has only costs.
     pub harms: Vec<Harm>,
     /// The result of a comparison, for scripts.
@@ -101,6 +104,7 @@ impl Answer {
             is_of_gate: false,
             conclusion: conclusion.into(),
             reason: None,
+            release: None,
             harms: Vec::new(),
             worse: None,
             costs: Costs::default(),
@@ -117,6 +121,12 @@ impl Answer {
     #[must_use]
     pub fn at(self, target: Target) -> Self {
         Self { target, ..self }
+    }
+
+    /// Names the release of kaas that was simulated.
+    #[must_use]
+    pub fn release_note(&self) -> Option<Message> {
+        Some(Message::new(keys::ANSWER_RELEASE).with("version", self.release?.as_str()))
     }
 
     /// Replaces the conclusion. The former one then begins the reason.

@@ -6,6 +6,7 @@
 use orrery_model::base::duration;
 use orrery_model::base::messages::{Key, Message, grouped};
 use orrery_model::base::time::Millis;
+use orrery_model::protocol::version::Version;
 use orrery_scenario::Flavor;
 
 use super::script::AUTO_COMMIT_MS;
@@ -59,6 +60,7 @@ impl DeploymentComparison {
         unrecovered.retain(|(index, outcome)| !outcome.recovered && Some(*index) != failure);
         let failure = failure.and_then(|index| self.outcomes.get(index));
         answer.worse = Some(worse);
+        answer.release = (self.deployment.flavor == Flavor::Kaas).then(Version::default);
         let warning = |outcome| verdict::warning(&self.deployment, outcome);
         let reasons = match failure.and_then(warning) {
             Some(warning) => [Some(warning), self.turning_point()],

@@ -9,6 +9,7 @@ use orrery_model::base::messages::Message;
 use orrery_model::base::sort::Sort;
 use orrery_model::base::time::Millis;
 use orrery_model::client::{Command, Settings, numbered};
+use orrery_model::protocol::version::Version;
 use orrery_scenario::value::{array, reordered, with, without};
 use orrery_scenario::written::{
     Assignors, ClientStep, InstanceId, OneOrMany, Positive, PositiveOrNull, Protocol, ShortMs,
@@ -174,12 +175,13 @@ impl Deployment {
             "name": format!("deployment-{name}"),
             "title": Message::new(keys::DEPLOYMENT_TITLE).with("protocol", name).text(),
             "flavor": self.flavor.as_str(),
+            "version": Version::default(),
             "clock": "auto",
             "seed": 0,
             "topics": {"events": self.partitions},
         }));
         if self.flavor == Flavor::Kafka {
-            head = without(&head, &["clock"]);
+            head = without(&head, &["clock", "version"]);
             if let Some(config) = self.broker_config().filter(|_| protocol.assignor().is_none()) {
                 head = with(head, "config", config);
             }

@@ -185,8 +185,10 @@ impl<'g> GroupClasses<'g> {
 
     pub fn of(groups: &'g Groups<'g>, period: Option<u64>) -> Self {
         let mut members: Vec<(&Group<'_>, GroupCount)> = Vec::new();
-        let mut class_indexes: BTreeMap<(bool, bool, [bool; 2], u64, usize), usize> =
-            BTreeMap::new();
+        let mut class_indexes: BTreeMap<
+            (bool, bool, [bool; Version::ALL.len()], u64, usize),
+            usize,
+        > = BTreeMap::new();
         let class = |(at, group): (u64, &'g Group<'_>)| {
             let residue = period.map_or(at, |period| group.hash % period);
             let next = members.len();

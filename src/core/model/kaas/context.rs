@@ -80,19 +80,21 @@ impl TimerKind {
 }
 
 impl HandlerContext<'_> {
-    pub(crate) const fn behaviour(&self) -> Behaviour {
-        self.env.design.version.behaviour()
+    /// Whether the release of this broker has a behaviour.
+    pub(crate) fn has(&self, behaviour: Behaviour) -> bool {
+        self.env.design.version.has(behaviour)
     }
 
     /// Whether the broker refuses a partition because it does not exist.
     pub(crate) fn refuses_partition(&self, topic: &str, partition: i32) -> bool {
         let count = || self.env.topics.get(topic).copied().unwrap_or_default();
-        self.behaviour().checks_partitions && !u32::try_from(partition).is_ok_and(|at| at < count())
+        self.has(Behaviour::ChecksPartitions)
+            && !u32::try_from(partition).is_ok_and(|at| at < count())
     }
 
     /// Whether the broker refuses a group because its id is too long for a file name.
     pub(crate) fn refuses_group_id(&self, group: &str) -> bool {
-        self.behaviour().escapes_file_names && !self.env.design.version.is_file_name(group)
+        self.has(Behaviour::EscapesFileNames) && !self.env.design.version.is_file_name(group)
     }
 
     /// Schedules a timer to fire in `after` ms.

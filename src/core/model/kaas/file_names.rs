@@ -5,7 +5,7 @@
 use std::borrow::Cow;
 
 use crate::protocol::event::{Event, EventKind};
-use crate::protocol::version::Version;
+use crate::protocol::version::{Behaviour, Version};
 
 pub(super) const OFFSETS: &str = "__consumer_offsets";
 /// The longest name of an offsets file in bytes, without `.json`. A write adds `.json.tmp`.
@@ -21,7 +21,7 @@ impl Version {
     pub fn file_stem(self, group: &str) -> Cow<'_, str> {
         let escapes = ESCAPES
             .into_iter()
-            .filter(|(plain, _)| self.behaviour().escapes_file_names && group.contains(*plain));
+            .filter(|(plain, _)| self.has(Behaviour::EscapesFileNames) && group.contains(*plain));
         escapes.fold(group.into(), |stem: Cow<'_, str>, (plain, escape)| {
             stem.replace(plain, escape).into()
         })
@@ -48,7 +48,7 @@ impl Version {
         let escapes = ESCAPES
             .into_iter()
             .rev()
-            .filter(|(_, escape)| self.behaviour().escapes_file_names && stem.contains(escape));
+            .filter(|(_, escape)| self.has(Behaviour::EscapesFileNames) && stem.contains(escape));
         Some(escapes.fold(stem.into(), |id: Cow<'_, str>, (plain, escape)| {
             id.replace(escape, &plain.to_string()).into()
         }))

@@ -12,6 +12,7 @@ use super::offsets::Fence;
 use super::rules;
 use crate::protocol::event::EventKind;
 use crate::protocol::rules::RuleRef;
+use crate::protocol::version::Behaviour;
 
 impl Broker {
     /// Creates the group in memory and loads its offsets file, unless the group is already present.
@@ -55,7 +56,7 @@ impl Broker {
     /// in memory or has a file.
     pub(crate) fn purge(&mut self, context: &mut HandlerContext<'_>, topic: &str) {
         let fence = self.fence();
-        if context.behaviour().checks_partitions {
+        if context.has(Behaviour::ChecksPartitions) {
             self.offsets.purge_staged(topic);
         }
         let mut groups = Vec::from_iter(self.resident.keys().cloned());

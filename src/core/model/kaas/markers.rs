@@ -13,6 +13,7 @@ use super::rules;
 use super::transaction_files::{Marker, TopicPartitions, Transaction};
 use super::transactions::TxnError;
 use crate::protocol::api::ErrorCode;
+use crate::protocol::version::Behaviour;
 
 impl Broker {
     /// Queues a marker file for every other broker that leads a partition of the transaction.
@@ -42,7 +43,7 @@ impl Broker {
 
     /// Consumes the marker files queued for this broker. It drops those of partitions that have moved.
     pub(crate) fn take_markers(&self, context: &mut HandlerContext<'_>) {
-        let sets_aside = context.behaviour().sets_markers_aside;
+        let sets_aside = context.has(Behaviour::SetsMarkersAside);
         for path in context.env.files.markers(&self.id) {
             let Some(text) = context.read(&path).filter(|_| !path.ends_with(".bad")) else {
                 continue;

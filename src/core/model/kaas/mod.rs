@@ -7,7 +7,7 @@
 //! Start at [`cluster::Cluster`]. The request handlers are in `api`, one file per Kafka API.
 //!
 //! Source: kaas-rs/kaas 44f5471, which is 0.3.7. Each module names the upstream files that it follows.
-//! [`Behaviour`](crate::protocol::version::Behaviour) has all that differs in 0.3.63.
+//! [`Behaviour`](crate::protocol::version::Behaviour) has all that differs in later releases.
 
 mod api;
 pub mod assignment;

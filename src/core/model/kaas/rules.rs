@@ -125,9 +125,9 @@ define_rules! {
     /// OffsetFetch reads only the cache, so stored offsets are invisible until a JoinGroup loads
     /// them.
     COLD_CACHE = "cold-cache", "offset_store.rs", ByDesign;
-    /// The offsets file is loaded when JoinGroup creates the group, and in 0.3.63 by any request that finds no cache; JoinGroup treats an invalid file as missing.
+    /// The offsets file is loaded when JoinGroup creates the group, and in later releases by any request that finds no cache; JoinGroup treats an invalid file as missing.
     LOAD_OFFSETS = "load-offsets", "offset_store.rs", ByDesign;
-    /// OffsetDelete rewrites the file from the cache, in 0.3.7 even if it removed nothing.
+    /// OffsetDelete rewrites the file from the cache.
     OFFSET_DELETE = "offset-delete", "offset_store.rs, gh #240";
     /// Deleting a topic removes its offsets from every group that the broker coordinates, and
     /// loads none into the cache.
@@ -149,13 +149,12 @@ define_rules! {
     /// An invalid transaction state returns error code 50, which Kafka defines as
     /// INVALID_TRANSACTION_TIMEOUT.
     WIRE_50 = "wire-code-50", "errors.rs", Defect;
-    /// EndTxn prepares the transaction, writes markers and completes it; 0.3.7 resolves its offsets last, and 0.3.63 before the markers.
+    /// EndTxn prepares the transaction, resolves its offsets, writes its markers and completes it.
     TXN_END = "transaction-end", "txn_coordinator.rs, gh #225";
     /// Markers for partitions led by another broker are queued as files, which that broker polls
     /// every 2 s.
     MARKERS = "markers", "marker_queue.rs, gh #175";
-    /// Transactional offsets are held in memory by group and producer id, without checking the
-    /// producer epoch; 0.3.7 drops their metadata.
+    /// Transactional offsets are held in memory by group and producer id, without checking the producer epoch.
     STAGED = "staged-offsets", "offset_store.rs", Defect;
     /// Pending offsets are resolved on the transaction coordinator, so they are lost if another
     /// broker coordinates the group.
@@ -165,7 +164,7 @@ define_rules! {
     /// The reaper never completes a prepared transaction that has no partitions.
     STUCK = "stuck-transaction", "txn_reaper.rs", Defect;
 
-    // Only kaas 0.3.63 has these.
+    // Later releases have these.
     /// A damaged offsets file that is not cached fails the requests of its group, and is never overwritten.
     UNREADABLE = "unreadable-offsets", "offset_store.rs";
     /// A file whose fence is newer than the broker's assignment is not overwritten, and the cache stays unchanged.

@@ -17,6 +17,7 @@ use super::transaction_files::{Fences, Slot, Transaction, TransactionState};
 use crate::protocol::api::{ErrorCode, Producer};
 use crate::protocol::event::EventKind;
 use crate::protocol::rules::RuleRef;
+use crate::protocol::version::Behaviour;
 
 /// An error code and the rule that determined it.
 pub(super) type TxnError = (ErrorCode, &'static RuleRef);
@@ -66,7 +67,7 @@ impl Broker {
         mut entry: Transaction,
     ) -> Result<(), TxnError> {
         let commit = entry.state == TransactionState::PrepareCommit;
-        if context.behaviour().resolves_offsets_first {
+        if context.has(Behaviour::ResolvesOffsetsFirst) {
             self.resolve_offsets(context, &entry.groups, entry.producer_id, commit)?;
         }
         self.send_markers(context, open.id, &entry, commit)?;
@@ -223,8 +224,8 @@ impl Broker {
 
 impl Transaction {
     /// Whether the reaper leaves it prepared.
-    const fn is_stuck(&self, context: &HandlerContext<'_>) -> bool {
-        self.partitions.is_empty() && !context.behaviour().resolves_offsets_first
+    fn is_stuck(&self, context: &HandlerContext<'_>) -> bool {
+        self.partitions.is_empty() && !context.has(Behaviour::ResolvesOffsetsFirst)
     }
 
     /// Returns whether the transaction has timed out. Without a timeout or start time it never
@@ -247,8 +248,8 @@ pub(super) const fn end_states(commit: bool) -> (TransactionState, TransactionSt
 }
 
 /// The answer to a request that the transaction's state does not allow.
-pub(super) const fn invalid_state(context: &HandlerContext<'_>) -> TxnError {
-    match context.behaviour().fences_like_kafka {
+pub(super) fn invalid_state(context: &HandlerContext<'_>) -> TxnError {
+    match context.has(Behaviour::FencesLikeKafka) {
         true => (ErrorCode::InvalidTxnState, rules::PRODUCER),
         false => (ErrorCode::InvalidTransactionTimeout, rules::WIRE_50),
     }

@@ -1,5 +1,6 @@
 //! The proposed changes to kaas, and what a choice of [`Rules`] amounts to.
 
+use crate::protocol::version::Behaviour;
 use borsh::{BorshDeserialize, BorshSerialize};
 
 use super::rules::{Divisor, FirstEntry, ListedBrokers, PROPOSALS, RULES, Rule, Rules, variants};
@@ -8,7 +9,7 @@ use super::version::Version;
 variants! {
     /// Rule `offsetsLoad`.
     OffsetsLoad {
-        /// As in the release: when the first member joins, and in 0.3.63 also if nothing is cached.
+        /// As in the release: when the first member joins, and in later releases also if nothing is cached.
         #[default]
         OnJoin = "on-join",
         /// Also at an OffsetCommit or OffsetFetch, if nothing is cached for the group.
@@ -136,7 +137,7 @@ impl Rules {
         self.set(rule, variant).map(|()| self)
     }
 
-    /// kaas 0.3.7 [with](Self::with) one change.
+    /// The newest release [with](Self::with) one change.
     #[must_use]
     pub fn only(rule: &str, variant: &str) -> Option<Self> {
         Self::default().with(rule, variant)
@@ -170,13 +171,13 @@ impl Rules {
     /// Whether its release already does what its rule `offsetsLoad` asks for.
     #[must_use]
     pub fn is_adopted(self) -> bool {
-        self.offsets_load == OffsetsLoad::IfUncached && self.version.behaviour().loads_on_use
+        self.offsets_load == OffsetsLoad::IfUncached && self.version.has(Behaviour::LoadsOnUse)
     }
 
     /// Whether a new coordinator reads the offsets file only if it has no cache, so that its cache decides whether a move is safe.
     #[must_use]
     pub fn depends_on_cache(self) -> bool {
-        self.version.behaviour().loads_on_use && self.offsets_load != OffsetsLoad::Always
+        self.version.has(Behaviour::LoadsOnUse) && self.offsets_load != OffsetsLoad::Always
     }
 
     /// Whether it reads offsets files more often than its release.

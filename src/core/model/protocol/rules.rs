@@ -290,7 +290,7 @@ macro_rules! rules {
 }
 
 rules! {
-    /// The selected variant of each design rule. The default is kaas 0.3.7, and any combination is valid.
+    /// The selected variant of each design rule. The default is the newest kaas, and any combination is valid.
     struct Rules;
     /// The rules whose other variants are known to be faulty, in the order of the scenario format.
     const RULES {

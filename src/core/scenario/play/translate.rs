@@ -79,6 +79,7 @@ pub fn translate(scenario: &Scenario) -> Result<Translation, ScenarioError> {
         ("topics", topics),
     ];
     if is_kafka {
+        fields.push(("version", string(head.setup.rules.version.as_str())));
         fields.push(("clock", string("auto")));
     }
     if has_elections(scenario) {

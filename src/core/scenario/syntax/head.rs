@@ -126,7 +126,11 @@ impl HeadSyntax {
             started_at: self.started_at.map(|time| time.0),
             ..Setup::default()
         };
-        let mut design = Rules::of(self.version.unwrap_or_default());
+        // A scenario of Apache Kafka is compared with the newest kaas.
+        let mut design = Rules::of(match self.flavor {
+            Flavor::Kaas => self.version.unwrap_or(Version::UNNAMED),
+            Flavor::Kafka => Version::default(),
+        });
         for (rule, variant) in self.rules.into_iter().flat_map(|rules| rules.0) {
             design.set(&rule, &variant);
         }

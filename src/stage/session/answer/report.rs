@@ -42,10 +42,12 @@ impl ScenarioAnswer {
         report: &RunReport,
         last: Option<Simulation>,
     ) -> Self {
+        let head = &scenario.head;
+        let release = (head.flavor == Flavor::Kaas).then_some(head.setup.rules.version);
         let Some(mut last) = last.filter(|_| report.stopped.is_none()) else {
             let answer =
                 Answer { reason: report.stopped.clone(), ..cannot_tell(keys::OUTCOME_ENDED_EARLY) };
-            return Self { answer, replayed: None };
+            return Self { answer: Answer { release, ..answer }, replayed: None };
         };
         let (mut answer, replayed) = if u64_of(report.events.len()) + report.omitted_events
             <= BUDGET / 2
@@ -64,7 +66,7 @@ impl ScenarioAnswer {
         if let cause @ Some(_) = counted(keys::OUTCOME_STEPS_FAILED, report.failures.len()) {
             answer = answer.gated(GateStatus::Failed, cause);
         }
-        Self { answer, replayed }
+        Self { answer: Answer { release, ..answer }, replayed }
     }
 
     /// The events after the last step that the answer covers. `last` is the state after that step.
@@ -86,11 +88,12 @@ impl ScenarioAnswer {
     #[must_use]
     pub fn of_steps(interpreter: &Interpreter) -> Answer {
         let (journal, last) = (interpreter.journal(), interpreter.simulation());
+        let release = interpreter.kaas().map(|kaas| kaas.design().version);
         if let Some(scenario) = journal.scenario()
             && let Some(session) = replay(&scenario, Some(last.now()), None)
             && let Some(headline) = session.headline(None)
         {
-            return headline.answer;
+            return Answer { release, ..headline.answer };
         }
         // The caller may have taken the events, so the consumers show which groups exist and who has failed.
         let consumers = || last.clients().iter().map(|(_, consumer)| consumer);
@@ -106,16 +109,18 @@ impl ScenarioAnswer {
                 harms.trace.stopped.push((consumer.id().clone(), error));
             }
         }
-        of_final_state(journal.count(), &scene, last, harms, keys::OUTCOME_NOT_REPLAYED.into())
+        let limit = keys::OUTCOME_NOT_REPLAYED.into();
+        Answer { release, ..of_final_state(journal.count(), &scene, last, harms, limit) }
     }
 
     /// The comparison of both systems.
     #[must_use]
     pub fn of_both_systems(scenario: &Scenario) -> Answer {
-        compare_systems(scenario).unwrap_or_else(|| Answer {
+        let answer = compare_systems(scenario).unwrap_or_else(|| Answer {
             worse: Some(Worse::Unknown),
             ..cannot_tell(keys::OUTCOME_NOT_COMPARED)
-        })
+        });
+        Answer { release: Some(scenario.head.setup.rules.version), ..answer }
     }
 }
 

@@ -11,6 +11,7 @@ use orrery_measure::answer::{SECRET_LINES, Shell, Target, Variable, exec_functio
 use orrery_model::base::collect::Collect;
 use orrery_model::base::hash::fnv1a_32;
 use orrery_model::base::messages::Locale;
+use orrery_model::protocol::version::Behaviour;
 use serde::Serialize;
 
 use super::{Judgement, OffsetHistory};
@@ -125,7 +126,7 @@ impl Restore {
         let [before, after] = inputs.pair;
         let mut restore = Self {
             is_kaas: true,
-            needs_join: Some(after.version).filter(|own| !own.surely(|kaas| kaas.loads_on_use)),
+            needs_join: Some(after.version).filter(|own| !own.surely(Behaviour::LoadsOnUse)),
             has_earlier: inputs.earlier.is_some(),
             ..Self::default()
         };
@@ -147,8 +148,8 @@ impl Restore {
             }
             let csv = restore.csv(id, rows, ignore, obstacle);
             restore.add(id, csv, false);
-            let name = match after.version.known() {
-                Some(version) => Some(version.file_stem(id)),
+            let name = match after.version.has(Behaviour::EscapesFileNames) {
+                Some(_) => Some(after.version.simulated().file_stem(id)),
                 None => (after.file_of(id).or(before.file_of(id))).map(|file| file.name().into()),
             };
             (restore.file_names)

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use orrery_model::base::collect::Collect;
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
+use orrery_model::protocol::version::Behaviour;
 
 use super::copy::ClusterCopy;
 use super::groups::committed_since;
@@ -89,10 +90,9 @@ impl MoveWatch {
         };
         let items = Vec::from_iter(groups.iter().map(|id| quoted(id))).join(", ");
         Some(
-            Message::new(keys::GUARD_STOP_CONSUMERS)
+            (problem.facts().version.select(Behaviour::LoadsOnUse, keys::GUARD_STOP_CONSUMERS))
                 .with("items", items)
-                .with("why", why)
-                .with("kaas", problem.facts().version.variant()),
+                .with("why", why),
         )
     }
 

@@ -11,6 +11,7 @@ use orrery_measure::plan::{Active, Change, Consumers, Plan, ShutdownMode, impact
 use orrery_model::base::error::ModelError;
 use orrery_model::base::messages::Message;
 use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::version::Behaviour;
 use orrery_model::sim::{Progress, Uninterrupted, complete};
 
 use super::decision::has_restart;
@@ -27,8 +28,13 @@ pub(super) async fn predict<P: Progress>(
     options: &PlanOptions,
     progress: &P,
 ) -> Result<(Plan, Facts), P::Error> {
-    let design = Rules { version: start.version.simulated(), ..options.rules };
-    let proposal = Proposal::of(design, changes);
+    let simulated = Rules { version: start.version.simulated(), ..options.rules };
+    let proposal = Proposal::of(simulated, changes);
+    // A gate counts the risks of every release that fits. The moves are the same in all.
+    let design = match proposal {
+        Some(_) => simulated,
+        None => Rules { version: start.version.oldest(), ..simulated },
+    };
     // A proposal is tried as in the comparison of designs.
     let exposure = Exposure { has_two_writers: proposal.is_none(), ..Exposure::OF_SNAPSHOT };
     let classes = GroupClasses::for_changes(groups, changes, design);
@@ -48,8 +54,7 @@ pub(super) async fn predict<P: Progress>(
     exposed.extend(also_exposed);
     let mut moved = plan.steps.iter().flat_map(|step| &step.moved);
     let is_every_move = moved.all(|one| exposed.contains(&one.group_id));
-    let risk = Message::new(keys::PLAN_REASON_LOSS)
-        .with("kaas", start.version.variant())
+    let risk = (start.version.select(Behaviour::LoadsOnUse, keys::PLAN_REASON_LOSS))
         .with("state", if is_every_move { "all" } else { "some" });
     let dropped = drops_transactions.then(|| keys::PLAN_REASON_TRANSACTIONS.into());
     exposed.retain(|id| !start.accepted.contains(id));

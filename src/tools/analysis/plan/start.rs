@@ -51,7 +51,7 @@ impl From<Start> for PlanStart {
         Self {
             problems: out_of_service(&cluster.assignment),
             cluster,
-            version: RunningVersion::Unknown,
+            version: RunningVersion::ANY,
             has_exempt_groups: false,
             gaps: Vec::new(),
             has_file_times: true,
@@ -67,7 +67,7 @@ impl PlanStart {
     /// Starts from a simulated kaas cluster. Returns `None` for Kafka and without an assignment.
     #[must_use]
     pub fn of_simulation(simulation: &Simulation) -> Option<Self> {
-        let version = RunningVersion::Known(simulation.system().kaas().ok()?.design().version);
+        let version = simulation.system().kaas().ok()?.design().version.into();
         Some(Self { version, ..Start::of_simulation(simulation)?.into() })
     }
 

@@ -3,7 +3,6 @@
 
 use orrery_measure::answer::{Step, then};
 use orrery_model::base::messages::{Localize, Message};
-use orrery_model::protocol::version::Version;
 
 use crate::keys;
 use crate::volume::Problem;
@@ -13,7 +12,7 @@ impl Problem {
     #[must_use]
     pub fn advice_message(&self) -> Message {
         // The catalogue has the paragraphs of the steps that are safe in every release.
-        if self.facts().version.simulated() != Version::default()
+        if self.kind.behaviour().is_some_and(|own| self.facts().version.surely(own))
             && let Some(steps) = self.steps().iter().map(Step::conditioned).reduce(then)
         {
             return steps.localized(self.message.locale());

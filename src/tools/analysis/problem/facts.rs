@@ -138,12 +138,12 @@ impl Facts {
             _ if self.is_resent => keys::FINDING_TRANSACTION_OWES_MARKERS_ADVICE,
             _ => usual,
         };
-        let arguments = self.arguments().into_iter();
+        let arguments = self.arguments(kind).into_iter();
         arguments.fold(Message::new(key), |message, (name, value)| message.with(name, value))
     }
 
     /// The arguments of the advice and of the steps. A sentence shows a missing one as a placeholder.
-    pub fn arguments(&self) -> Vec<(&'static str, String)> {
+    pub fn arguments(&self, kind: &Kind) -> Vec<(&'static str, String)> {
         let partition = match self.skew {
             Some(Skew::HotPartition { partition }) => Some(partition.to_string()),
             _ => None,
@@ -156,7 +156,7 @@ impl Facts {
             ("partition", partition.as_deref()),
         ];
         let known = |(name, value): (_, Option<&str>)| Some((name, value?.to_owned()));
-        all.into_iter().filter_map(known).collect()
+        all.into_iter().filter_map(known).chain(kind.argument(self.version)).collect()
     }
 }
 
@@ -190,11 +190,11 @@ impl Problem {
 
     /// Words it for this release of kaas, if its kind depends on that.
     pub(crate) fn in_version(mut self, version: RunningVersion) -> Self {
-        if !self.kind.depends_on_version() || version.known().is_none() {
+        let Some((name, value)) = self.kind.argument(version) else {
             return self;
-        }
+        };
         self.facts_mut().version = version;
-        self.with("kaas", version.variant())
+        self.with(name, value)
     }
 
     pub(crate) fn with_group(mut self, group: &str) -> Self {

@@ -25,8 +25,8 @@ impl Problem {
         let known = Known {
             system: None,
             version: facts.version,
-            arguments: facts.arguments().into_iter().chain(self.names()).collect(),
-            advice: Some(facts.advice(self.kind).with("kaas", facts.version.variant())),
+            arguments: facts.arguments(self.kind).into_iter().chain(self.names()).collect(),
+            advice: Some(facts.advice(self.kind)),
             files: self.preconditions().iter().map(Precondition::repair).collect(),
             exposed: facts.exposed.as_deref(),
             nodes: &facts.out_of_sync,

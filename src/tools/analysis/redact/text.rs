@@ -6,6 +6,7 @@
 
 use orrery_model::base::json;
 use orrery_model::base::messages::{Arg, Message};
+use orrery_model::protocol::version::Behaviour;
 
 use super::{HIDDEN, Redaction};
 use crate::problem::NO_BROKER;
@@ -22,6 +23,7 @@ impl Redaction {
                     *text = self.name(text)
                 }
                 Arg::Text(text) if SAFE_ARGS.contains(name) || text == NO_BROKER => {}
+                Arg::Text(_) if name.parse::<Behaviour>().is_ok() => {}
                 Arg::Text(text) if EXCERPT_ARGS.contains(name) => HIDDEN.clone_into(text),
                 Arg::Text(text) if *name == "field" => *text = self.member(text),
                 Arg::Text(text) if FILE_ARGS.contains(name) => *text = self.file(text),
@@ -188,19 +190,20 @@ const SAFE_ARGS: &[&str] = &[
     "groups",
     "health",
     "high",
-    "kaas",
     "limit",
     "low",
     "metric",
     "missing",
     "number",
     "offsets",
+    "oldest",
     "present",
     "producer",
     "reason",
     "rule",
     "stamp",
     "state",
+    "tag",
     "time",
     "timeout",
     "unit",

@@ -6,7 +6,7 @@ use orrery_input::volume::RunningVersion;
 use orrery_measure::answer::{Command, Harm, Stage, Step, System, Tone, Urgency};
 use orrery_model::base::messages::{Catalogue, Key, Message};
 use orrery_model::base::sort::Sort;
-use orrery_model::protocol::version::Version;
+use orrery_model::protocol::version::Behaviour;
 use serde::Serialize;
 
 use crate::keys;
@@ -44,14 +44,14 @@ pub struct Kind {
 /// The releases of kaas that have a kind.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Versions {
-    /// Both have it alike, or it concerns only Apache Kafka.
-    Both,
-    /// Both have it, with other effects or steps. Its messages select on `$kaas`.
-    Differently,
-    /// No later release has it.
-    Until(Version),
-    /// No earlier release causes it. What it leaves on the volume outlasts a rollback.
-    Since(Version),
+    /// All have it alike, or it concerns only Apache Kafka.
+    All,
+    /// All have it, and this behaviour decides its effects or steps. Its messages select on that.
+    By(Behaviour),
+    /// Only those without this behaviour have it.
+    Without(Behaviour),
+    /// Only those with this behaviour cause it. What it leaves on the volume outlasts a rollback.
+    With(Behaviour),
 }
 
 /// The evidence that a kind usually needs.
@@ -144,7 +144,7 @@ impl Kind {
             name,
             stored_as: &[],
             system,
-            versions: Versions::Both,
+            versions: Versions::All,
             seen_in: RequiredInput::Log,
             severity: Severity::Error,
             urgency,
@@ -188,27 +188,39 @@ impl Kind {
 
     /// Its steps, with shell variables in place of names. They are safe in every release of kaas.
     pub fn step_templates(&self) -> Vec<Step> {
-        self.step_templates_in(RunningVersion::Unknown)
+        self.step_templates_in(RunningVersion::ANY)
     }
 
     /// The same for the brokers of one release.
     pub fn step_templates_in(&self, version: RunningVersion) -> Vec<Step> {
-        let known = Known { version, ..Known::unnamed() };
+        let mut known = Known { version, ..Known::unnamed() };
+        known.arguments.extend(self.argument(version));
         let advice = self.texts.map(|[_, advice]| known.sentence(advice));
         Known { advice, ..known }.steps(self.steps)
     }
 
     /// Whether brokers of this release can have it.
     pub(crate) fn occurs_in(&self, version: RunningVersion) -> bool {
+        !matches!(self.versions, Versions::Without(behaviour) if version.surely(behaviour))
+    }
+
+    /// What tells if it is a problem, or what to do.
+    pub(crate) const fn behaviour(&self) -> Option<Behaviour> {
         match self.versions {
-            Versions::Until(last) => version.candidates().any(|own| own <= last),
-            _ => true,
+            Versions::All => None,
+            Versions::By(own) | Versions::Without(own) | Versions::With(own) => Some(own),
         }
     }
 
-    /// Whether it takes the release to tell if it is a problem, or what to do.
-    pub const fn depends_on_version(&self) -> bool {
-        matches!(self.versions, Versions::Differently | Versions::Until(_))
+    /// Whether the releases that fit differ in that.
+    pub(crate) fn is_open_in(&self, version: RunningVersion) -> bool {
+        self.behaviour().is_some_and(|behaviour| version.has(behaviour).is_none())
+    }
+
+    /// The argument by which its messages select what holds for these releases.
+    pub(crate) fn argument(&self, version: RunningVersion) -> Option<(&'static str, String)> {
+        let (name, value) = version.argument(self.behaviour()?)?;
+        Some((name, value.to_owned()))
     }
 
     /// Whether it only summarizes the tables of a report.

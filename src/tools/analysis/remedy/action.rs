@@ -103,7 +103,7 @@ impl Action {
             Self::Backup => Command::SaveFile(file),
             Self::PutBack => Command::PutFile(file),
             Self::Rename => {
-                let new = group.and_then(|id| Version::V0_3_63.offsets_path(&id));
+                let new = group.and_then(|id| Version::default().offsets_path(&id));
                 Command::RenameFile([file, new])
             }
             Self::List => Command::ListFile(file),

@@ -16,6 +16,7 @@ use orrery_measure::answer::{BrokerAction, Command, Election, Fix, Step, System,
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::first_few;
+use orrery_model::protocol::version::Behaviour;
 
 use crate::wording::listed;
 use crate::{keys, registry};
@@ -370,7 +371,7 @@ impl Remedy<'_> {
             Self::StopExposed(None) => Step::new(keys::STEP_STOP_EXPOSED),
             Self::StopExposed(Some(ids)) => Step::for_groups(keys::STEP_STOP_NAMED, *ids),
             Self::LoadOffsets(version) => {
-                Step::new(Message::new(keys::STEP_LOAD_OFFSETS).with("kaas", version.variant()))
+                Step::new(version.select(Behaviour::LoadsOnUse, keys::STEP_LOAD_OFFSETS))
                     .running(Command::LoadOffsets)
             }
             Self::StartConsumers => {

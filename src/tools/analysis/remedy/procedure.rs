@@ -3,7 +3,7 @@
 use orrery_input::volume::RunningVersion;
 use orrery_measure::answer::{Command, Step, System};
 use orrery_model::base::messages::{Key, Message};
-use orrery_model::protocol::version::Version;
+use orrery_model::protocol::version::Behaviour;
 
 use super::{Action, Remedy, Restoration, Throttle};
 use crate::keys;
@@ -23,10 +23,11 @@ pub enum Operation {
     Follow(Procedure),
     /// Steps for one system.
     On(System, Procedure),
-    /// Steps for kaas 0.3.7, which must also be safe in 0.3.63 because they apply in doubt, and those for 0.3.63.
-    ByVersion {
-        old: Procedure,
-        new: Procedure,
+    /// Steps for brokers with a behaviour, and for those without. The latter also apply in doubt, so they must be safe in both.
+    ByBehaviour {
+        of: Behaviour,
+        with: Procedure,
+        without: Procedure,
     },
     /// The advice of a finding is the step.
     Advice(Action),
@@ -115,10 +116,9 @@ impl Known<'_> {
             Operation::Unless(_) => Vec::new(),
             Operation::Use(remedy) => vec![remedy.step()],
             Operation::Follow(procedure) => self.follow(procedure),
-            Operation::ByVersion { old, new } => self.follow(match self.version.simulated() {
-                Version::V0_3_7 => old,
-                Version::V0_3_63 => new,
-            }),
+            Operation::ByBehaviour { of, with, without } => {
+                self.follow(if self.version.surely(*of) { with } else { without })
+            }
             Operation::Advice(action) => {
                 Vec::from_iter(self.advice.clone().map(|text| run(text, *action)))
             }
@@ -147,11 +147,8 @@ impl Known<'_> {
 
     pub fn sentence(&self, key: Key) -> Message {
         let arguments = self.arguments.iter();
-        let text = match self.version.known() {
-            Some(_) => Message::new(key).with("kaas", self.version.variant()),
-            None => key.into(),
-        };
-        arguments.fold(text, |message, (name, value)| message.with(name, value.as_str()))
+        arguments
+            .fold(Message::new(key), |message, (name, value)| message.with(name, value.as_str()))
     }
 
     fn command(&self, action: Action) -> Option<Command> {
@@ -189,7 +186,7 @@ pub(crate) fn actions(procedure: Procedure) -> Vec<Action> {
             vec![*action]
         }
         Operation::StartBrokers => vec![Action::Topics("--under-replicated-partitions")],
-        Operation::Follow(inner) | Operation::ByVersion { old: inner, .. } => actions(inner),
+        Operation::Follow(inner) | Operation::ByBehaviour { without: inner, .. } => actions(inner),
         _ => Vec::new(),
     };
     procedure.iter().flat_map(of).collect()

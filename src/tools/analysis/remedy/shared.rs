@@ -1,9 +1,10 @@
 //! The steps and procedures that the declarations of several problems share.
 
 use orrery_measure::answer::System;
+use orrery_model::protocol::version::Behaviour;
 
 use super::Operation::{
-    ByVersion, Follow, On, Or, RepairFiles, Run, Say, StartBrokers, StopExposed, Unless, Use,
+    ByBehaviour, Follow, On, Or, RepairFiles, Run, Say, StartBrokers, StopExposed, Unless, Use,
 };
 use super::{Action, Operation, Procedure, Remedy};
 use crate::keys::*;
@@ -37,9 +38,10 @@ pub const RELOAD_OFFSETS: Procedure = &[
     CHECK_RESULT,
 ];
 
-pub const REMOVE_BYTE_ORDER_MARK: Procedure = &[ByVersion {
-    old: &[Say(STEP_STOP_CONSUMERS), SAVE_FILE, REMOVE_MARK, Follow(RELOAD_OFFSETS)],
-    new: &[Unless(STEP_UNLESS_CONSUMING), SAVE_FILE, REMOVE_MARK, CHECK_RESULT],
+pub const REMOVE_BYTE_ORDER_MARK: Procedure = &[ByBehaviour {
+    of: Behaviour::LoadsOnUse,
+    without: &[Say(STEP_STOP_CONSUMERS), SAVE_FILE, REMOVE_MARK, Follow(RELOAD_OFFSETS)],
+    with: &[Unless(STEP_UNLESS_CONSUMING), SAVE_FILE, REMOVE_MARK, CHECK_RESULT],
 }];
 const REMOVE_MARK: Operation = Run(STEP_REMOVE_BYTE_ORDER_MARK, Action::Repair);
 

@@ -3,7 +3,7 @@
 use orrery_input::Repair;
 use orrery_input::tables::Location;
 use orrery_model::base::messages::Message;
-use orrery_model::protocol::version::Version;
+use orrery_model::protocol::version::Tag;
 
 use super::GroupNames;
 use crate::evidence::version;
@@ -40,7 +40,7 @@ pub(crate) enum Line {
     },
     NoAssignment,
     /// The release of kaas.
-    Version(Version),
+    Version(Tag),
     /// What is assumed in place of it.
     AssumedVersion(Message),
     /// A scale-down may have removed these brokers.

@@ -4,6 +4,7 @@ use orrery_input::volume::Volume;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::file_names::NAME_MAX;
+use orrery_model::protocol::version::Behaviour;
 
 use crate::keys;
 
@@ -17,14 +18,14 @@ pub fn notes(volume: &Volume, group: &str) -> Vec<Message> {
         return vec![Message::new(keys::EXPLAIN_UNKNOWN_GROUP)];
     }
     let offsets_not_loaded =
-        Message::new(keys::EXPLAIN_OFFSETS_NOT_LOADED).with("kaas", volume.version.variant());
+        volume.version.select(Behaviour::LoadsOnUse, keys::EXPLAIN_OFFSETS_NOT_LOADED);
     let idle = idle_note(volume, group);
     transaction_note(volume).into_iter().chain(idle).chain([offsets_not_loaded]).collect()
 }
 
-/// kaas 0.3.7 uses the id as a path, and confirms a commit even if it cannot write the file.
+/// A release that does not escape the id uses it as a path, and confirms a commit even if it cannot write the file.
 fn storage_note(volume: &Volume, group: &str) -> Option<Message> {
-    if volume.version.surely(|kaas| kaas.escapes_file_names) {
+    if volume.version.surely(Behaviour::EscapesFileNames) {
         let refused = Message::new(keys::EXPLAIN_REFUSED).with("limit", u64_of(NAME_MAX));
         return (!volume.version.simulated().is_file_name(group)).then_some(refused);
     }

@@ -57,8 +57,7 @@ impl Drill {
     /// What the engineer on call is told.
     #[must_use]
     pub fn briefing(&self) -> Message {
-        // A replay's scenario names no version.
-        let system = system_name(self.incident.flavor(), Version::default());
+        let system = system_name(self.incident.flavor());
         Message::new(keys::DRILL_BRIEFING)
             .with("group", self.incident.group())
             .with("topic", self.incident.topic())
@@ -202,9 +201,9 @@ const CONSUMER: System = (Flavor::Kafka, Protocol::Consumer);
 const KAAS: System = (Flavor::Kaas, Protocol::Classic);
 
 /// The system as a briefing names it.
-fn system_name(flavor: Flavor, version: Version) -> String {
+fn system_name(flavor: Flavor) -> String {
     match flavor {
-        Flavor::Kaas => format!("{} {}", flavor.name(), version.as_str()),
+        Flavor::Kaas => format!("{} {}", flavor.name(), Version::default().as_str()),
         Flavor::Kafka => flavor.name().to_owned(),
     }
 }

@@ -5,6 +5,7 @@ use orrery_model::assignor::Assignor;
 use orrery_model::base::limits::TIME_MAX;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
+use orrery_model::protocol::version::Version;
 use orrery_scenario::Flavor;
 
 use super::{Cause, Detail, Facts, Fix, Protocol};
@@ -291,8 +292,10 @@ impl Incident {
             .map(|setting| self.property(setting, self.original(setting)))
             .collect();
         let system = match self.flavor() {
-            Flavor::Kafka => keys::ASSUME_KAFKA,
-            Flavor::Kaas => keys::ASSUME_KAAS,
+            Flavor::Kafka => keys::ASSUME_KAFKA.into(),
+            Flavor::Kaas => {
+                Message::new(keys::ASSUME_KAAS).with("version", Version::default().as_str())
+            }
         };
         let size = Message::new(keys::ASSUME_SIZE)
             .with("members", self.members())

@@ -6,6 +6,7 @@ use orrery_model::base::sort::Sort;
 use orrery_model::base::time::Millis;
 use orrery_model::client::Command;
 use orrery_model::protocol::api::offsets_topic::{OFFSETS_PARTITIONS, partition_for};
+use orrery_model::protocol::version::Version;
 use orrery_model::sim::{Setup, Simulation};
 use orrery_scenario::value::{reordered, to_serde};
 use orrery_scenario::written::{
@@ -210,6 +211,7 @@ impl<'a> Script<'a> {
                 set("offsetsLeaders", json!({partition.to_string(): self.coordinator}));
             }
             Flavor::Kaas => {
+                set("version", json!(Version::default()));
                 set("clock", json!("auto"));
                 set("controller", json!(self.followers.first()));
             }

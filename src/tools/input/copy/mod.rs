@@ -86,13 +86,10 @@ impl Extras {
     #[must_use]
     pub fn target_of(copies: &[&Self], paths: Vec<String>, ignore: Vec<String>) -> Target {
         let source = copies.iter().rev().find_map(|extras| extras.source.clone());
-        Target {
-            source,
-            paths,
-            ignore,
-            given_version: copies.last().and_then(|extras| extras.named_version()),
-            asks_for_namespace: false,
-        }
+        // One option cannot describe both sides of an upgrade.
+        let mut named = copies.iter().map(|extras| extras.named_version());
+        let given_version = named.next().flatten().filter(|one| named.all(|own| own == Some(*one)));
+        Target { source, paths, ignore, given_version, asks_for_namespace: false }
     }
 
     /// The cluster from which the copy was taken.
@@ -101,10 +98,10 @@ impl Extras {
         Self::target_of(&[self], Vec::new(), Vec::new())
     }
 
-    /// The release of the brokers whose images do not show one. One option cannot describe both sides of an upgrade, so the recorded one wins.
+    /// The release that the user has named last.
     #[must_use]
     pub fn named_version(&self) -> Option<Version> {
-        self.recorded_version.or(self.given_version)
+        self.given_version.or(self.recorded_version)
     }
 
     /// A topic that is created again gets a new id. A broker before 2.8 has only the zero id.

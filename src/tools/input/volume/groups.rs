@@ -7,22 +7,23 @@ use std::mem::take;
 use orrery_model::base::cast::{u32_of, usize_of};
 use orrery_model::base::collect::Collect;
 use orrery_model::base::sort::Sort;
-use orrery_model::protocol::version::Version;
+use orrery_model::protocol::version::{Behaviour, Version};
 
 use super::{GroupFile, RunningVersion, Volume};
 use crate::copy::Extras;
 
-/// The release that escapes.
+/// A release that escapes.
 const ESCAPING: Version = Version::V0_3_63;
 
 impl Volume {
-    /// Takes the release from the pods or from the user, and gives each offsets file to its group.
+    /// Decides the release, and gives each offsets file to its group.
     pub fn identify(&mut self, extras: &Extras) {
         self.version = RunningVersion::of(self, extras);
         let mut files = take(&mut self.groups);
         files.append(&mut self.nested_groups);
         files.append(&mut self.hidden_groups);
-        let (known, assignment) = (self.version.known(), self.accepted().cloned());
+        let escapes = self.version.has(Behaviour::EscapesFileNames);
+        let assignment = self.accepted().cloned();
         let pins = LazyCell::new(|| {
             let entries = assignment.iter().flat_map(|file| &file.consumer_groups);
             entries.map(|entry| &*entry.group_id).into_set()
@@ -32,9 +33,9 @@ impl Volume {
         for mut file in unusual {
             let name = file.name().to_owned();
             let pinned = |id: &String| [&name, id].map(|id| pins.contains(id.as_str()));
-            let (id, is_ambiguous) = match (file.unescaped(), known) {
+            let (id, is_ambiguous) = match (file.unescaped(), escapes) {
                 // A pinned group without a file of its own has written this one before the upgrade.
-                (Some(id), Some(ESCAPING)) => {
+                (Some(id), Some(true)) => {
                     let is_old = pinned(&id) == [true, false]
                         && !names.contains(&*ESCAPING.file_stem(&name));
                     ((!is_old).then_some(id), false)
@@ -47,7 +48,7 @@ impl Volume {
                 _ => (None, false),
             };
             let list = match id {
-                None if known == Some(ESCAPING) => &mut self.hidden_groups,
+                None if escapes == Some(true) => &mut self.hidden_groups,
                 None if file.is_nested() => &mut self.nested_groups,
                 _ => &mut files,
             };
@@ -60,7 +61,7 @@ impl Volume {
         }
     }
 
-    /// The same snapshot, with the release that the user names for the brokers of which it records none.
+    /// The same snapshot, with the release that the user names.
     #[must_use]
     pub fn in_version(&self, extras: &Extras, version: Version) -> (Self, Extras) {
         let (mut volume, mut extras) = (self.clone(), extras.clone());

@@ -25,7 +25,7 @@ use orrery_model::kaas::transaction_files::{Fences, Marker, ProducerIds, Slot};
 pub use self::file::{File, FileKind, FileView, NOT_UTF8};
 pub use self::gaps::Gap;
 pub use self::reader::Reader;
-pub use self::version::{RunningVersion, Tag};
+pub use self::version::{RunningVersion, VersionSource};
 use crate::Repair;
 use crate::copy::{Extras, MANIFEST};
 
@@ -187,7 +187,10 @@ impl Volume {
         reader.finish_copy(locale)
     }
 
-    /// The texts that a simulation may read, by path below `__cluster`, of the files it was read from.
+    /// The texts that a simulation reads, by path below `__cluster`, of the files it was read from.
+    ///
+    /// It has the same groups as the analysis. So each offsets file has the name that the simulated release looks for,
+    /// and one that cannot be read is invalid.
     #[must_use]
     pub fn texts(&self, files: &[File]) -> BTreeMap<String, String> {
         let entry = |file: &File| {
@@ -196,17 +199,16 @@ impl Volume {
                 .filter(|path| super::policy::may_open(path) && *path != MANIFEST)?;
             Some((path.to_owned(), file.text.clone()?))
         };
-        files.iter().filter_map(entry).into_map()
-    }
-
-    /// Like [`Self::texts`], with an invalid file for each group whose own cannot be read, so that
-    /// a simulation has the same groups as the analysis.
-    #[must_use]
-    pub fn simulated_files(&self, files: &[File]) -> BTreeMap<String, String> {
-        let mut texts = self.texts(files);
-        for group in &self.groups {
-            texts.entry(group.path.clone()).or_insert_with(|| "unreadable".to_owned());
-        }
+        let mut texts = files.iter().filter_map(entry).into_map();
+        self.hidden_groups.iter().for_each(|file| _ = texts.remove(&file.path));
+        let version = self.version.simulated();
+        let nested = self.nested_groups.iter();
+        let groups = self.groups.iter().chain(nested).filter_map(|file| {
+            let path = version.offsets_path(&file.group_id)?;
+            Some((path, texts.remove(&file.path).unwrap_or_else(|| "unreadable".to_owned())))
+        });
+        let groups = Vec::from_iter(groups);
+        texts.extend(groups);
         texts
     }
 

@@ -1,130 +1,171 @@
-//! Which release of kaas has written a volume. No file says that, so the tags of the pods' images or the user do.
+//! Which releases of kaas can have written a volume. No file names one.
 
-use std::fmt;
-
-use orrery_model::protocol::version::{Behaviour, Version};
+use orrery_model::base::messages::Message;
+use orrery_model::protocol::version::{Behaviour, Tag, Version};
+use strum::VariantArray;
 
 use super::{StrayKind, Volume};
 use crate::copy::Extras;
 
-/// What a snapshot shows of its release. By default that is nothing.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum RunningVersion {
-    /// Every broker has this one.
-    Known(Version),
-    /// The brokers are later than the newest modelled release, as which they are judged.
-    Later(Tag),
-    /// The brokers may have some of the changes between the modelled releases.
-    Between(Tag),
-    /// The brokers differ, as during an upgrade.
-    Mixed,
-    /// A file shows a release after the oldest one, but not which.
-    AfterOldest,
-    #[default]
-    Unknown,
+/// The releases that the brokers of a snapshot may run. By default that is any.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct RunningVersion {
+    oldest: Tag,
+    newest: Tag,
+    pub source: VersionSource,
 }
 
-/// The three numbers in the tag of an image.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Tag([u32; 3]);
+/// What has decided the release.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum VersionSource {
+    /// The user, even if an image has the tag of another release.
+    Given {
+        image: Option<Tag>,
+    },
+    Images,
+    Files,
+}
+
+const UNBOUNDED: Tag = Tag([u32::MAX; 3]);
 
 impl RunningVersion {
-    /// The user's version counts for the brokers whose tags do not decide.
-    pub(super) fn of(volume: &Volume, extras: &Extras) -> Self {
-        let of_tag = |tag: Option<&str>| {
-            let own = tag.and_then(Tag::parse).map_or(Self::Unknown, Self::of_tag);
-            match (own.known(), extras.named_version()) {
-                (None, Some(given)) => Self::Known(given),
-                _ => own,
-            }
-        };
-        let pods = extras.pods.iter().flat_map(|pods| pods.values());
-        let each = pods.map(|pod| of_tag(pod.version.as_deref()));
-        match each.reduce(Self::beside).unwrap_or_else(|| of_tag(None)) {
-            Self::Unknown if has_later_files(volume) => Self::AfterOldest,
-            version => version,
-        }
-    }
+    pub const ANY: Self =
+        Self { oldest: Version::ALL[0].tag(), newest: UNBOUNDED, source: VersionSource::Files };
 
-    /// A chart from the source tree has the tag 0.1.0 at every commit, so an earlier tag says nothing.
-    fn of_tag(tag: Tag) -> Self {
-        let tags = Version::ALL.map(|version| (Tag::parse(version.as_str()), version));
-        let [(oldest, _), .., (newest, _)] = tags;
-        match tags.into_iter().find(|(own, _)| *own == Some(tag)) {
-            Some((_, version)) => Self::Known(version),
-            None if Some(tag) > newest => Self::Later(tag),
-            None if Some(tag) > oldest => Self::Between(tag),
-            None => Self::Unknown,
+    /// The user's option wins, then the tags of the images, and then the marks in the files.
+    pub(super) fn of(volume: &Volume, extras: &Extras) -> Self {
+        let pods = extras.pods.iter().flat_map(|pods| pods.values());
+        let tags = Vec::from_iter(pods.map(|pod| pod.version.as_deref().and_then(tag_of_kaas)));
+        if let Some(given) = extras.named_version() {
+            let image = tags.into_iter().flatten().find(|tag| *tag != given.tag());
+            return Self { source: VersionSource::Given { image }, ..given.into() };
         }
+        let marked = Self::of_marks(volume);
+        let each = tags.into_iter().map(|tag| match tag {
+            Some(tag) => Self { oldest: tag, newest: tag, source: VersionSource::Images },
+            None => marked,
+        });
+        each.reduce(Self::beside).unwrap_or(marked)
     }
 
     fn beside(self, other: Self) -> Self {
-        match (self, other) {
-            (Self::Later(_), _) if self.known() == other.known() => self,
-            _ if self == other || self.known().is_some() && self.known() == other.known() => other,
-            _ => Self::Mixed,
+        Self {
+            oldest: self.oldest.min(other.oldest),
+            newest: self.newest.max(other.newest),
+            source: if self.source == other.source { self.source } else { VersionSource::Files },
         }
     }
 
-    /// The one release that it is judged as. Without one, the problems of each count.
+    fn of_marks(volume: &Volume) -> Self {
+        let slots = volume.slots.iter().filter_map(|file| file.content.loaded());
+        let mut transactions = slots.flat_map(|slot| slot.entries.values());
+        let mut markers = (volume.markers.iter()).filter_map(|file| file.path.rsplit('/').next());
+        let marks = [
+            (
+                Behaviour::FencesLikeKafka,
+                transactions.any(|one| one.last_producer_id.is_some() || one.last_epoch.is_some()),
+            ),
+            (
+                Behaviour::SetsMarkersAside,
+                markers.any(|name| name.starts_with("c-") || name.starts_with("f-"))
+                    || (volume.strays.iter()).any(|file| file.kind == StrayKind::SetAside),
+            ),
+        ];
+        let shown = marks.into_iter().filter(|(_, is_shown)| *is_shown);
+        let oldest = shown.map(|(behaviour, _)| *behaviour.came_with().start()).max();
+        Self { oldest: oldest.unwrap_or(Self::ANY.oldest), ..Self::ANY }
+    }
+
+    /// Whether the brokers have this behaviour. `None` if some may have it and some may not.
     #[must_use]
-    pub const fn known(self) -> Option<Version> {
-        match (self, Version::ALL) {
-            (Self::Known(version), _) | (Self::Later(_), [.., version]) => Some(version),
-            _ => None,
+    pub fn has(self, behaviour: Behaviour) -> Option<bool> {
+        let came = behaviour.came_with();
+        match self.oldest >= *came.end() {
+            true => Some(true),
+            false => (self.newest < *came.start()).then_some(false),
         }
     }
 
-    /// The releases whose problems count.
-    pub fn candidates(self) -> impl Iterator<Item = Version> {
-        let all = Version::ALL.into_iter();
-        all.filter(move |version| self.known().is_none_or(|known| known == *version))
+    #[must_use]
+    pub fn surely(self, behaviour: Behaviour) -> bool {
+        self.has(behaviour) == Some(true)
     }
 
-    /// The release that a simulation takes. In doubt it is the oldest, which loses offsets wherever the other does.
+    #[must_use]
+    pub fn may_have(self, behaviour: Behaviour) -> bool {
+        self.has(behaviour) != Some(false)
+    }
+
+    /// The release that a simulation runs: the newest that fits.
     #[must_use]
     pub fn simulated(self) -> Version {
-        self.known().unwrap_or_default()
+        newest_with(|behaviour| self.may_have(behaviour))
     }
 
-    /// Whether every release that it may be has this behaviour.
-    pub fn surely(self, has: impl Fn(Behaviour) -> bool) -> bool {
-        self.candidates().all(|version| has(version.behaviour()))
-    }
-
-    /// The value of `$kaas`, by which a message selects what holds for it.
+    /// The oldest release that fits. A move loses offsets there whenever it does in a later one.
     #[must_use]
-    pub const fn variant(self) -> &'static str {
-        match self.known() {
-            Some(Version::V0_3_7) => "old",
-            Some(Version::V0_3_63) => "new",
-            None => "either",
-        }
+    pub fn oldest(self) -> Version {
+        newest_with(|behaviour| self.surely(behaviour))
+    }
+
+    /// The one release that it is judged as, unless several fit.
+    #[must_use]
+    pub fn known(self) -> Option<Version> {
+        Some(self.simulated()).filter(|version| *version == self.oldest())
+    }
+
+    /// The release that all brokers run.
+    #[must_use]
+    pub fn tag(self) -> Option<Tag> {
+        (self.oldest == self.newest).then_some(self.oldest)
+    }
+
+    /// The release of a broker that is later than any model.
+    #[must_use]
+    pub fn unmodelled(self) -> Option<Tag> {
+        Some(self.newest).filter(|tag| *tag > Version::default().tag() && *tag != UNBOUNDED)
+    }
+
+    /// The argument by which a message selects `[yes]` or `[no]` for a behaviour. In doubt there is none, and its default applies.
+    #[must_use]
+    pub fn argument(self, behaviour: Behaviour) -> Option<(&'static str, &'static str)> {
+        Some((behaviour.into(), if self.has(behaviour)? { "yes" } else { "no" }))
+    }
+
+    /// A message with that [argument](Self::argument).
+    #[must_use]
+    pub fn select(self, behaviour: Behaviour, text: impl Into<Message>) -> Message {
+        let argument = self.argument(behaviour).into_iter();
+        argument.fold(text.into(), |text, (name, value)| text.with(name, value))
     }
 }
 
-impl Tag {
-    /// Reads a tag such as `v0.3.63-preview`, which a digest may follow.
-    fn parse(text: &str) -> Option<Self> {
-        let numbers = text.trim_start_matches('v').split(['-', '@']).next()?;
-        let numbers = numbers.split('.').map(|number| number.parse().ok());
-        Some(Self(numbers.collect::<Option<Vec<_>>>()?.try_into().ok()?))
+impl Default for RunningVersion {
+    fn default() -> Self {
+        Self::ANY
     }
 }
 
-impl fmt::Display for Tag {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let [major, minor, patch] = self.0;
-        write!(f, "{major}.{minor}.{patch}")
+impl From<Version> for RunningVersion {
+    fn from(version: Version) -> Self {
+        let source = VersionSource::Given { image: None };
+        Self { oldest: version.tag(), newest: version.tag(), source }
     }
 }
 
-/// Whether it has a field of a transaction or a name of a marker that 0.3.7 never writes.
-fn has_later_files(volume: &Volume) -> bool {
-    let slots = volume.slots.iter().filter_map(|file| file.content.loaded());
-    let mut transactions = slots.flat_map(|slot| slot.entries.values());
-    let mut markers = (volume.markers.iter()).filter_map(|file| file.path.rsplit('/').next());
-    transactions.any(|one| one.last_producer_id.is_some() || one.last_epoch.is_some())
-        || markers.any(|name| name.starts_with("c-") || name.starts_with("f-"))
-        || (volume.strays.iter()).any(|file| file.kind == StrayKind::SetAside)
+/// The newest release that has only such behaviours.
+fn newest_with(is_allowed: impl Fn(Behaviour) -> bool) -> Version {
+    let fits = |version: &Version| {
+        Behaviour::VARIANTS.iter().all(|own| !version.has(*own) || is_allowed(*own))
+    };
+    Version::ALL.into_iter().rfind(fits).unwrap_or(Version::ALL[0])
+}
+
+/// Reads a tag such as `v0.3.63-preview`, which a digest may follow. Users also give their own builds tags such as `2026.11.3`,
+/// and a chart from the source tree has 0.1.0 at every commit.
+fn tag_of_kaas(text: &str) -> Option<Tag> {
+    let numbers = text.trim_start_matches('v').split(['-', '@']).next()?;
+    let numbers = numbers.split('.').map(|number| number.parse().ok());
+    let tag @ Tag([major, ..]) = Tag(numbers.collect::<Option<Vec<_>>>()?.try_into().ok()?);
+    (tag >= RunningVersion::ANY.oldest && (major == 0 || text.contains("-preview"))).then_some(tag)
 }

@@ -18,6 +18,7 @@ use orrery_model::kaas;
 use orrery_model::protocol::api::ErrorCode;
 use orrery_model::protocol::event::{Event, EventKind};
 use orrery_model::protocol::rules::RuleId;
+use orrery_model::protocol::version::Behaviour;
 use orrery_model::sim::Simulation;
 use orrery_scenario::value::{brief_text, text_of};
 use orrery_scenario::written::{RequestStep, WrittenStep};
@@ -344,7 +345,7 @@ impl Backend {
     /// Whether an OffsetFetch without topics gets all offsets of its group.
     pub(crate) fn lists_all_offsets(&self) -> bool {
         let kaas = self.simulation.system().kaas().ok();
-        kaas.is_none_or(|kaas| kaas.design().version.behaviour().fetches_like_kafka)
+        kaas.is_none_or(|kaas| kaas.design().version.has(Behaviour::FetchesLikeKafka))
     }
 
     fn observe(&mut self, event: &Event, input: Input) {

@@ -176,7 +176,7 @@ fn each_cell_of_the_table_has_a_figure_that_ends_as_the_cell_says() {
 
 #[test]
 fn the_figure_of_the_readme_is_current() {
-    let design = Rules::of(Version::LATEST).with("offsetsLoad", "always");
+    let design = Rules::of(Version::default()).with("offsetsLoad", "always");
     let table = Table::of(design.unwrap()).unwrap();
     let outcome = table.main_outcome().unwrap();
     let title = value::name("How kaas rewinds an offset, and a proposal that keeps it");

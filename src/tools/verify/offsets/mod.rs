@@ -333,7 +333,7 @@ impl Violation {
         let due = Map::from_iter(
             due.filter_map(|(index, due)| Some((format!("{TOPIC}/{index}"), due?.into()))),
         );
-        json!({"expectFile": Version::default().offsets_path(GROUP), "is": (!due.is_empty()).then(|| json!({"offsets": {"$exactly": due}}))})
+        json!({"expectFile": Version::UNNAMED.offsets_path(GROUP), "is": (!due.is_empty()).then(|| json!({"offsets": {"$exactly": due}}))})
     }
 }
 

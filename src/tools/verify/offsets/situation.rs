@@ -6,6 +6,7 @@
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::cluster::Loss;
 use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::version::Version;
 use orrery_scenario::RunError;
 
 use super::event::{BROKERS, Event, Sender};
@@ -14,7 +15,9 @@ use super::{Guarantee, Names};
 use crate::keys;
 use crate::sequence::{Sequence, chosen_name, design_name};
 
-/// kaas 0.3.7 and its four repairs. The numbers are the failovers of patched real brokers that lost offsets, and all of them.
+/// The release on which the repairs were tried.
+const PATCHED: Version = Version::V0_3_7;
+/// That release and its four repairs. The numbers are the failovers of patched real brokers that lost offsets, and all of them.
 const REPAIRS: [(&str, &str, [u32; 2]); 5] = [
     ("offsetsLoad", "on-join", [5, 5]),
     ("offsetsLoad", "if-uncached", [4, 5]),
@@ -313,8 +316,9 @@ impl Column {
     /// How many failovers of real brokers with this design lost offsets, if it was tried.
     #[must_use]
     pub fn real_runs(&self) -> Option<Message> {
-        let is_own =
-            |(rule, variant, _): &(&str, &str, _)| Rules::only(rule, variant) == Some(self.design);
+        let is_own = |(rule, variant, _): &(&str, &str, _)| {
+            Rules::of(PATCHED).with(rule, variant) == Some(self.design)
+        };
         let (.., [lost, all]) = REPAIRS.into_iter().find(is_own)?;
         Some(Message::new(keys::SITUATION_REAL_RUNS).with("lost", lost).with("all", all))
     }
@@ -340,7 +344,7 @@ impl Table {
         })
     }
 
-    /// The release of the chosen design, the repairs that it lacks, that design if it is none of them, and the other release.
+    /// The release of the chosen design, the repairs that it lacks, and that design if it is none of them.
     #[must_use]
     pub fn designs(chosen: Rules) -> Vec<Rules> {
         let repairs =
@@ -349,7 +353,6 @@ impl Table {
         if !designs.contains(&chosen) {
             designs.push(chosen);
         }
-        designs.push(Rules::of(chosen.version.other()));
         designs
     }
 
@@ -379,13 +382,6 @@ impl Table {
             (own.loss.is_none(), own.loss.is_some() == kaas.loss.is_some())
         });
         main.map(|(own, _)| own)
-    }
-
-    /// The first loss of the other release that this one does not have.
-    #[must_use]
-    pub fn repaired_by_release(&self) -> Option<&Outcome> {
-        let (own, other) = self.columns.first().zip(self.columns.last())?;
-        (other.losses()).find(|lost| own.losses().all(|own| own.situation != lost.situation))
     }
 
     /// The first repair that loses no stored offset.

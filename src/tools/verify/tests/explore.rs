@@ -192,7 +192,7 @@ fn a_search_serves_the_designs_that_it_cannot_tell_apart() {
     };
     let of = |design| finished(TwoSearches::new(bounds, design).unwrap());
     let other = Rules {
-        version: Rules::default().version.other(),
+        version: orrery_model::protocol::version::Version::UNNAMED,
         offsets_load: OffsetsLoad::Always,
         ..Rules::default()
     };

@@ -4,7 +4,9 @@ use orrery_model::base::json::Json;
 use orrery_model::base::sort::Sort;
 use orrery_model::base::time::Millis;
 use orrery_model::kaas::command::Command;
+use orrery_model::protocol::version::Version;
 use orrery_scenario::Step;
+use orrery_scenario::{Flavor, Scenario};
 use orrery_session as session;
 use orrery_session::{Files, Session};
 use serde::{Deserialize, Serialize};
@@ -85,7 +87,7 @@ impl Document {
         }
         let damaged = || t(keys::DOCUMENT_DAMAGED);
         let record: StoredRecord = serde_json::from_str(json).map_err(|_| damaged())?;
-        let scenario = parse(record.scenario.get())?;
+        let scenario = parse_stored(record.scenario.get())?;
         let Some(units) = record.undo else {
             return Self::of_scenario(&scenario);
         };
@@ -100,9 +102,20 @@ impl Document {
 
     /// Opens `look.story` of a format 1 record at its stored time.
     pub fn of_second_scenario(json: &str, time: Millis) -> Result<Self, String> {
-        Self::open_scenario(parse(json)?, |scenario| Session::restore_format_1(scenario, time))?
-            .apply(DocumentAction::SeekTime(time))
+        Self::open_scenario(parse_stored(json)?, |scenario| {
+            Session::restore_format_1(scenario, time)
+        })?
+        .apply(DocumentAction::SeekTime(time))
     }
+}
+
+/// A scenario of Apache Kafka in a link or in storage keeps the release of kaas that it was compared with.
+fn parse_stored(text: &str) -> Result<Scenario, String> {
+    let mut scenario = parse(text)?;
+    if scenario.head.flavor == Flavor::Kafka {
+        scenario.head.setup.rules.version = Version::UNNAMED;
+    }
+    Ok(scenario)
 }
 
 impl UndoUnit {

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use orrery_model::kaas::movement::moves;
-use orrery_model::protocol::rules::{Divisor, RULES, Rules};
+use orrery_model::protocol::rules::{Divisor, RULES};
 use orrery_scenario::Flavor;
 use orrery_session::{Edit, Systems};
 
@@ -46,7 +46,8 @@ pub async fn redirect(mut loaded: Loaded, task: &Task) -> TaskResult<Loaded> {
 
 /// The other rules become edits. If neither side has kaas' own rules, the first stays as a branch.
 fn rules(loaded: &mut Loaded, options: &Options) -> Vec<DocumentAction> {
-    let (own, mut other) = (loaded.document.rules(), Rules::default());
+    let own = loaded.document.rules();
+    let mut other = own.released();
     if own == other {
         other.divisor = Divisor::AliveCount;
     }
@@ -54,12 +55,12 @@ fn rules(loaded: &mut Loaded, options: &Options) -> Vec<DocumentAction> {
         other.set(rule.id, options.get(rule.id).unwrap_or_default());
     }
     let edits = RULES.iter().filter_map(|rule| {
-        let differs = other != Rules::default() && other.get(rule.id) != own.get(rule.id);
+        let differs = !other.is_kaas() && other.get(rule.id) != own.get(rule.id);
         let (rule, variant) = (rule.id.to_owned(), other.get(rule.id)?.to_owned());
         differs.then_some(Edit::SetRule { rule, variant }.into())
     });
     let show = DocumentAction::Show(Systems::Kaas);
-    let has_branch = own != other && ![own, other].contains(&Rules::default());
+    let has_branch = own != other && !own.is_kaas() && !other.is_kaas();
     let comparison = if has_branch { "branches" } else { "rules" };
     loaded.route.set_parameter("cluster.compare", comparison);
     let keep = has_branch.then_some(DocumentAction::KeepBranch);

@@ -20,9 +20,9 @@ fn heading(document: &Document) -> String {
     // An answer names the rules only once there is an action, and never the timers.
     let changes = document.timed_design().changes();
     let changes = changes.iter().map(|change| format!("`{}={}`", change.rule, change.value));
-    let version = document.design().version;
-    let version = (version != Default::default())
-        .then(|| format!("`{}={}`", orrery_session::VERSION, version.as_str()));
+    let version = document.release();
+    let version =
+        version.map(|version| format!("`{}={}`", orrery_session::VERSION, version.as_str()));
     let changes = version.into_iter().chain(changes).reduce(|list, change| list + ", " + &change);
     start.extend(changes.map(|changes| Block::Prose {
         text: format!("{} {changes}", t(keys::SHARE_DESIGN)),

@@ -93,7 +93,7 @@ impl OpenedVolume {
 
     /// The coordination files by their path below `__cluster`, as a simulated cluster starts from them.
     pub fn texts(&self) -> BTreeMap<String, String> {
-        self.volume.simulated_files(&self.files)
+        self.volume.texts(&self.files)
     }
 
     /// The volume as an argument of a command.

@@ -50,7 +50,7 @@ impl Case {
 pub fn chosen_design(of_document: Rules, options: &Options) -> Rules {
     let read = |name| {
         let changes = options.get(name)?.split(',').filter_map(|own| own.split_once(':'));
-        let mut design = Rules::default();
+        let mut design = Rules::of(Version::UNNAMED);
         for (rule, variant) in changes {
             match rule {
                 VERSION => design.version = variant.parse().ok()?,
@@ -64,10 +64,6 @@ pub fn chosen_design(of_document: Rules, options: &Options) -> Rules {
 }
 
 fn written(design: Rules) -> String {
-    let version =
-        (design.version != Version::default()).then(|| (VERSION, design.version.as_str()));
-    let changes = (version.into_iter().chain(design.changes()))
-        .map(|(rule, variant)| format!("{rule}:{variant}"));
-    let list = changes.reduce(|list, change| list + "," + &change);
-    list.unwrap_or_else(|| "kaas".to_owned())
+    let changes = design.changes().map(|(rule, variant)| format!(",{rule}:{variant}"));
+    format!("{VERSION}:{}{}", design.version.as_str(), String::from_iter(changes))
 }

@@ -5,6 +5,7 @@ answer-gate = { $status ->
     [failed] Failed
    *[unknown] Cannot tell
 }: { $rest }
+answer-release = Simulated with kaas { $version }.
 answer-sentence = { $rest }.
 answer-then = { $first } { $rest }
 answer-first = First: { $rest }

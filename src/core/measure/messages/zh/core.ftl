@@ -5,6 +5,7 @@ answer-gate = { $status ->
     [failed] 未通过
    *[unknown] 无法判断
 }：{ $rest }
+answer-release = 按 kaas { $version } 模拟。
 answer-sentence = { $rest }。
 answer-then = { $first }{ $rest }
 answer-first = 首先：{ $rest }

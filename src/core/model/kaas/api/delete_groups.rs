@@ -14,6 +14,7 @@ use crate::kaas::rules;
 use crate::protocol::api::{ErrorCode, Response};
 use crate::protocol::event::EventKind;
 use crate::protocol::rules::RuleRef;
+use crate::protocol::version::Behaviour;
 
 impl Broker {
     pub(super) fn handle_delete_groups(
@@ -41,19 +42,18 @@ impl Broker {
         if self.offsets.prepare(context, id, CacheUse::Delete).is_err() {
             return (ErrorCode::CoordinatorLoadInProgress, rules::UNREADABLE);
         }
-        let behaviour = context.behaviour();
         match self.resident.get(id) {
             Some(group) if !group.members.is_empty() => {
                 return (ErrorCode::InvalidPrincipalType, rules::WIRE_67);
             }
             None if !self.offsets.has(id) => {
-                let rule = match behaviour.loads_on_use {
+                let rule = match context.has(Behaviour::LoadsOnUse) {
                     true => rules::DELETE_GROUP,
                     false => rules::UNSEEN_FILE,
                 };
                 return (ErrorCode::GroupIdNotFound, rule);
             }
-            _ if behaviour.writes_first && !is_removable(context, id) => {
+            _ if context.has(Behaviour::WritesFirst) && !is_removable(context, id) => {
                 return (ErrorCode::CoordinatorNotAvailable, rules::WRITE_REFUSED);
             }
             _ => {}

@@ -16,6 +16,7 @@ use crate::kaas::offset_store::CacheUse;
 use crate::kaas::rules;
 use crate::protocol::api::{DescribedGroup, DescribedMember, ErrorCode, Response};
 use crate::protocol::rules::{ReadFilter, RuleRef};
+use crate::protocol::version::Behaviour;
 
 impl Broker {
     pub(super) fn handle_describe_groups(
@@ -37,7 +38,7 @@ impl Broker {
             ErrorCode::None
         };
         let is_shown = error_code == ErrorCode::None;
-        let is_unknown = context.behaviour().loads_on_use && !self.offsets.has(id);
+        let is_unknown = context.has(Behaviour::LoadsOnUse) && !self.offsets.has(id);
         let group = self.resident.get(id).filter(|_| is_shown);
         let members = group.iter().flat_map(|group| group.members.iter());
         let members = members.map(|(id, member)| DescribedMember {

@@ -14,6 +14,7 @@ use crate::kaas::transaction_files::TransactionState;
 use crate::kaas::transactions::{TxnError, end_states, error_and_rule, invalid_state};
 use crate::protocol::api::{Producer, Response};
 use crate::protocol::rules::RuleRef;
+use crate::protocol::version::Behaviour;
 
 impl Broker {
     pub(super) fn handle_end_txn(
@@ -47,7 +48,7 @@ impl Broker {
         }
         let groups = entry.groups.clone();
         self.complete(context, &mut open, entry)?;
-        if !context.behaviour().resolves_offsets_first {
+        if !context.has(Behaviour::ResolvesOffsetsFirst) {
             self.resolve_offsets(context, &groups, producer.producer_id, commit)?;
         }
         Ok(rules::TXN_END)

@@ -12,6 +12,7 @@ use crate::kaas::transaction_files::{ProducerIds, Transaction, TransactionState,
 use crate::kaas::transactions::{BLOCK, ProducerIdBlock, TxnError};
 use crate::protocol::api::{ErrorCode, InitProducerId, Response, node_id};
 use crate::protocol::rules::RuleRef;
+use crate::protocol::version::Behaviour;
 
 /// The longest `transaction.timeout.ms`.
 const TIMEOUT_MAX_MS: i32 = 900_000;
@@ -25,7 +26,7 @@ impl Broker {
         context: &mut HandlerContext<'_>,
         body: &InitProducerId,
     ) -> (Response, &'static RuleRef) {
-        let result = match context.behaviour().fences_like_kafka {
+        let result = match context.has(Behaviour::FencesLikeKafka) {
             true => self.init_fencing(context, body),
             false => self.init_producer(context, body),
         };

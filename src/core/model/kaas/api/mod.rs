@@ -28,6 +28,7 @@ use super::context::HandlerContext;
 use super::coordinator::Broker;
 use crate::protocol::api::{ErrorCode, Request, Response};
 use crate::protocol::handler::InboundRequest;
+use crate::protocol::version::Behaviour;
 
 impl Broker {
     /// Dispatches a request. Single-group handlers send their own response, which they may defer.
@@ -65,7 +66,7 @@ impl Broker {
             // The cluster has rejected these: kaas serves no version of them.
             Request::ConsumerGroupHeartbeat(_) | Request::ConsumerGroupDescribe(_) => return,
         };
-        if context.behaviour().fences_like_kafka {
+        if context.has(Behaviour::FencesLikeKafka) {
             for_old_producers(&mut response, request.version);
         }
         context.respond(&request.correlation_id, None, response, rule, Vec::new());

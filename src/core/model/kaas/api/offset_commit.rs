@@ -18,6 +18,7 @@ use crate::protocol::api::{
 use crate::protocol::design::CommitCheck;
 use crate::protocol::handler::InboundRequest;
 use crate::protocol::rules::RuleRef;
+use crate::protocol::version::Behaviour;
 
 impl Broker {
     pub(super) fn handle_offset_commit(
@@ -28,11 +29,12 @@ impl Broker {
     ) {
         let group = &body.group_id;
         let offsets = Offsets::of(&body.topics, context);
-        let (error, rule) = if offsets.offsets.is_empty() && context.behaviour().checks_partitions {
-            (ErrorCode::None, rules::UNKNOWN_PARTITION)
-        } else {
-            self.commit_offsets(context, group, &body.who, offsets)
-        };
+        let (error, rule) =
+            if offsets.offsets.is_empty() && context.has(Behaviour::ChecksPartitions) {
+                (ErrorCode::None, rules::UNKNOWN_PARTITION)
+            } else {
+                self.commit_offsets(context, group, &body.who, offsets)
+            };
         let results = commit_results(&body.topics, |topic, partition| {
             match context.refuses_partition(topic, partition) {
                 true => ErrorCode::UnknownTopicOrPartition,
@@ -69,7 +71,7 @@ impl Broker {
         match self.offsets.commit(context, group, offsets, self.fence(), rule) {
             WriteOutcome::Saved => (ErrorCode::None, rule),
             WriteOutcome::Fenced => (ErrorCode::NotCoordinator, fenced),
-            WriteOutcome::Failed if context.behaviour().writes_first => {
+            WriteOutcome::Failed if context.has(Behaviour::WritesFirst) => {
                 (ErrorCode::CoordinatorNotAvailable, failed)
             }
             WriteOutcome::Failed => (ErrorCode::None, failed),

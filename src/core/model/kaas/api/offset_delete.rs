@@ -12,6 +12,7 @@ use crate::kaas::offsets::key_of;
 use crate::kaas::rules;
 use crate::protocol::api::{ErrorCode, OffsetDelete, PartitionError, Response, Topic};
 use crate::protocol::handler::InboundRequest;
+use crate::protocol::version::Behaviour;
 
 impl Broker {
     pub(super) fn handle_offset_delete(
@@ -41,7 +42,7 @@ impl Broker {
         let (error, removed) = match outcome {
             WriteOutcome::Saved => (ErrorCode::None, found),
             // The client sees no such offsets, which are indeed gone from the cache.
-            _ if !context.behaviour().writes_first => (ErrorCode::None, Vec::new()),
+            _ if !context.has(Behaviour::WritesFirst) => (ErrorCode::None, Vec::new()),
             WriteOutcome::Fenced => (ErrorCode::NotCoordinator, vec![true; keys.len()]),
             WriteOutcome::Failed => (ErrorCode::CoordinatorNotAvailable, vec![true; keys.len()]),
         };

@@ -17,6 +17,7 @@ use crate::kaas::rules;
 use crate::protocol::api::{ErrorCode, FetchedOffset, GroupOffsets, OffsetFetch, Response, Topic};
 use crate::protocol::design::OffsetsLoad;
 use crate::protocol::rules::RuleRef;
+use crate::protocol::version::Behaviour;
 
 impl Broker {
     pub(super) fn handle_offset_fetch(
@@ -25,7 +26,7 @@ impl Broker {
         request: &OffsetFetch,
         api_version: i16,
     ) -> (Response, &'static RuleRef) {
-        let (mut rule, behaviour) = (rules::COORDINATES, context.behaviour());
+        let mut rule = rules::COORDINATES;
         let groups = request.groups.iter().map(|requested| {
             let group = &requested.group_id;
             let error_code = if !self.accepts(group) {
@@ -35,16 +36,18 @@ impl Broker {
                 ErrorCode::CoordinatorLoadInProgress
             } else {
                 rule = match context.env.design.offsets_load {
-                    OffsetsLoad::OnJoin if !behaviour.loads_on_use => rules::COLD_CACHE,
+                    OffsetsLoad::OnJoin if !context.has(Behaviour::LoadsOnUse) => rules::COLD_CACHE,
                     _ => rules::LOAD_OFFSETS,
                 };
                 ErrorCode::None
             };
             let is_served = error_code == ErrorCode::None;
-            let all = (requested.topics.is_none() && is_served && behaviour.fetches_like_kafka)
-                .then(|| self.offsets.partitions(group));
+            let all = (requested.topics.is_none()
+                && is_served
+                && context.has(Behaviour::FetchesLikeKafka))
+            .then(|| self.offsets.partitions(group));
             let partition_error = match api_version {
-                1 if behaviour.fetches_like_kafka => error_code,
+                1 if context.has(Behaviour::FetchesLikeKafka) => error_code,
                 _ => ErrorCode::None,
             };
             let topics = requested.topics.iter().chain(&all).flatten();

@@ -15,6 +15,7 @@ use crate::kaas::offset_store::Offsets;
 use crate::kaas::offsets::{Fence, OffsetsFile, key_of};
 use crate::protocol::api::Identity;
 use crate::protocol::event::Cause;
+use crate::protocol::version::Behaviour;
 
 /// The keys of the partition that is committed and of the other one. No topic can have this name.
 const PARTITIONS: [&str; 2] = ["?/0", "?/1"];
@@ -137,7 +138,7 @@ impl Cluster {
         let losing = takeovers.filter_map(|(group, id)| {
             // Offsets that cannot be stored exist only in the previous coordinator's memory, if it accepts them.
             let Some(path) = self.files.offsets_path(group) else {
-                let is_accepted = !self.design.version.behaviour().writes_first;
+                let is_accepted = !self.design.version.has(Behaviour::WritesFirst);
                 return is_accepted.then(|| (group.clone(), Loss::Erased));
             };
             let is_held = (self.brokers.get(id))

@@ -10,6 +10,7 @@ use crate::kaas::offsets::{Fence, OffsetsFile};
 use crate::kaas::rules;
 use crate::protocol::event::EventKind;
 use crate::protocol::rules::RuleRef;
+use crate::protocol::version::Behaviour;
 
 /// Offsets of one group.
 #[derive(Clone, Debug, Default, BorshSerialize, BorshDeserialize)]
@@ -76,7 +77,7 @@ impl Cached {
         write: Write<'_>,
         edit: impl FnOnce(&mut Offsets) -> Option<EventKind>,
     ) -> WriteOutcome {
-        let early = (context.behaviour().writes_first).then(|| self.target(context, write));
+        let early = (context.has(Behaviour::WritesFirst)).then(|| self.target(context, write));
         if !matches!(early, Some(Err(_)))
             && let Some(event) = edit(&mut self.offsets)
         {
@@ -137,8 +138,8 @@ impl Cached {
 }
 
 /// The rules for a fenced write and for one that fails otherwise.
-pub(crate) const fn write_rules(context: &HandlerContext<'_>) -> [&'static RuleRef; 2] {
-    match context.behaviour().writes_first {
+pub(crate) fn write_rules(context: &HandlerContext<'_>) -> [&'static RuleRef; 2] {
+    match context.has(Behaviour::WritesFirst) {
         true => [rules::FENCED_FIRST, rules::WRITE_REFUSED],
         false => [rules::FENCE, rules::WRITE_ERROR],
     }

@@ -24,6 +24,7 @@ use crate::protocol::api::{FetchedOffset, Topic};
 use crate::protocol::design::OffsetsLoad;
 use crate::protocol::event::{EventKind, PartitionOffset};
 use crate::protocol::rules::{RuleRef, Rules};
+use crate::protocol::version::Behaviour;
 
 /// The committed and pending offsets in one broker's memory.
 #[derive(Clone, Debug, Default, BorshSerialize, BorshDeserialize)]
@@ -68,7 +69,7 @@ impl OffsetStore {
         next: CacheUse,
     ) -> Result<(), Unreadable> {
         use {CacheUse::*, OffsetsLoad::*};
-        let loads_on_use = context.behaviour().loads_on_use;
+        let loads_on_use = context.has(Behaviour::LoadsOnUse);
         let loaded = match (context.env.design.offsets_load, next) {
             (_, Describe) if !loads_on_use => Ok(()),
             (Always, _) => self.reload(context, group),
@@ -130,7 +131,7 @@ impl OffsetStore {
         fence: Fence,
         rule: &'static RuleRef,
     ) -> WriteOutcome {
-        let is_tentative = context.behaviour().writes_first && !self.has(group);
+        let is_tentative = context.has(Behaviour::WritesFirst) && !self.has(group);
         let cached = self.cached(group);
         if !cached.is_unsaved && cached.offsets.includes(&offsets) {
             return WriteOutcome::Saved;
@@ -197,7 +198,7 @@ impl OffsetStore {
         let (cached, mut seen) = (self.cached(group), BTreeSet::new());
         let is_there = |key| cached.offsets.offsets.contains_key(key) && seen.insert(key);
         let found = Vec::from_iter(keys.iter().map(is_there));
-        if context.behaviour().writes_first && !cached.is_unsaved && !found.contains(&true) {
+        if context.has(Behaviour::WritesFirst) && !cached.is_unsaved && !found.contains(&true) {
             return (WriteOutcome::Saved, found);
         }
         let rule = rules::OFFSET_DELETE;
@@ -277,7 +278,7 @@ impl OffsetStore {
         context.emit(Some(group), stored, rules::STAGED);
         let staged = Arc::make_mut(&mut self.staged).entry((group.clone(), producer)).or_default();
         staged.offsets.extend(offsets.offsets);
-        if context.behaviour().replaces_metadata {
+        if context.has(Behaviour::ReplacesMetadata) {
             staged.metadata.extend(offsets.metadata);
         }
     }
@@ -294,7 +295,7 @@ impl OffsetStore {
     ) -> bool {
         let key = (group.clone(), producer);
         let staged = Arc::make_mut(&mut self.staged).remove(&key);
-        let is_checked = context.behaviour().resolves_offsets_first;
+        let is_checked = context.has(Behaviour::ResolvesOffsetsFirst);
         let is_dropped = is_checked && commit && !is_own && staged.is_some();
         let rule = match &staged {
             None => rules::STAGED_ELSEWHERE,

@@ -12,6 +12,7 @@ use crate::kaas::offsets::{Fence, OffsetsFile, key_of, parse_key};
 use crate::kaas::rules;
 use crate::protocol::api::{CommittedOffset, Topic};
 use crate::protocol::event::{EventKind, PartitionOffset};
+use crate::protocol::version::Behaviour;
 
 /// Offsets and metadata keyed by `topic/partition`, as in the file.
 #[derive(Clone, Debug, Default, PartialEq, Eq, BorshSerialize, BorshDeserialize)]
@@ -34,7 +35,7 @@ impl Offsets {
             return is_missing.then_some(None).ok_or(Unreadable);
         };
         let Ok(file) = OffsetsFile::parse(&text) else {
-            let rule = match context.behaviour().loads_on_use {
+            let rule = match context.has(Behaviour::LoadsOnUse) {
                 true => rules::UNREADABLE,
                 false => rules::LOAD_OFFSETS,
             };
@@ -63,7 +64,7 @@ impl Offsets {
             {
                 let key = key_of(&topic.name, at.partition_index);
                 let metadata = at.committed_metadata.as_deref().unwrap_or_default();
-                if !metadata.is_empty() || context.behaviour().replaces_metadata {
+                if !metadata.is_empty() || context.has(Behaviour::ReplacesMetadata) {
                     offsets.metadata.insert(key.clone(), metadata.to_owned());
                 }
                 offsets.offsets.insert(key, at.committed_offset);

@@ -292,9 +292,9 @@ contrast-at-risk = { $count ->
    *[other] { $count } groups
 } can lose offsets
 contrast-why = { $variant ->
-    [offsetsLoad-if-uncached] A broker that has no offsets of a group reads its file before a commit, and otherwise trusts its cache. kaas 0.3.7 reads the file only when a member joins.
-    [offsetsLoad-after-move] A broker forgets the offsets of a group that moves away, and reads its file before the next commit. kaas 0.3.7 reads the file only when a member joins.
-    [offsetsLoad-always] A broker reads the group's file before every request, so its cache is never stale. kaas 0.3.7 reads the file only when a member joins.
+    [offsetsLoad-if-uncached] A broker that has no offsets of a group reads its file before a commit, and otherwise trusts its cache.
+    [offsetsLoad-after-move] A broker forgets the offsets of a group that moves away, and reads its file before the next commit.
+    [offsetsLoad-always] A broker reads the group's file before every request, so its cache is never stale.
     [commitCheck-member] A new coordinator refuses a member's commit until it has joined, but not that of a consumer that uses assign(). kaas accepts both.
     [failoverPin-fallback] The controller pins a dead broker's groups to their fallback, so they do not move back. kaas removes their pins.
     [fallback-by-id] Each group's id selects its fallback, which spreads a dead broker's groups. In kaas, they all go to one broker.

@@ -241,9 +241,9 @@ contrast-listed = 被列出的残留组数为 { $count }
 contrast-not-joined = 等待加入的消费者数为 { $count }
 contrast-at-risk = { $count } 个组可能丢失 Offset
 contrast-why = { $variant ->
-    [offsetsLoad-if-uncached] broker 没有某个组的 Offset 时，会在提交前读取其文件，否则信任缓存。kaas 0.3.7 只在成员加入时读取文件。
-    [offsetsLoad-after-move] 组迁走时 broker 会丢弃其 Offset，并在下一次提交前读取文件。kaas 0.3.7 只在成员加入时读取文件。
-    [offsetsLoad-always] broker 在每个请求之前都读取组的文件，因此缓存不会过期。kaas 0.3.7 只在成员加入时读取文件。
+    [offsetsLoad-if-uncached] broker 没有某个组的 Offset 时，会在提交前读取其文件，否则信任缓存。
+    [offsetsLoad-after-move] 组迁走时 broker 会丢弃其 Offset，并在下一次提交前读取文件。
+    [offsetsLoad-always] broker 在每个请求之前都读取组的文件，因此缓存不会过期。
     [commitCheck-member] 成员加入之前，新协调器会拒绝它的提交，但不会拒绝使用 assign() 的消费者。kaas 两者都接受。
     [failoverPin-fallback] 控制器把宕机 broker 的组固定到其后备 broker，因此它们不会迁回。kaas 会删除它们的固定条目。
     [fallback-by-id] 每个组的 ID 决定其后备 broker，宕机 broker 的组因此被分散。在 kaas 中它们都迁到同一个 broker。

@@ -10,6 +10,7 @@ use orrery_model::kaas::cluster::{Caches, Cluster, Committer, GroupOffsets};
 use orrery_model::kaas::offsets::Fence;
 use orrery_model::kafka::cluster as kafka;
 use orrery_model::protocol::Cluster as _;
+use orrery_model::protocol::version::Behaviour;
 use orrery_model::sim::System;
 
 use super::coordinator::live_coordinator;
@@ -40,7 +41,7 @@ pub fn offsets(system: &System, group: &str) -> OffsetsDetail {
             let mut detail = kaas_offsets(
                 &cluster.group_offsets(group, coordinator),
                 live_coordinator(system, group).is_some(),
-                cluster.design().version.behaviour().loads_on_use,
+                cluster.design().version.has(Behaviour::LoadsOnUse),
             );
             add_other_caches(&mut detail, cluster, group);
             detail

@@ -216,9 +216,8 @@ impl Regressions {
             .chain(idle_moves(inputs.pair, diff, ignore))
             .chain(unknown.map(|id| not_compared(id)));
         worse.add_problems(offsets, problems, ignore);
-        let matters =
-            (worse.problems.iter()).any(|one| one.kind.matters() && one.kind.depends_on_version());
-        worse.limits.extend(version::limit(after.version, matters));
+        let kinds = worse.problems.iter().map(|one| one.kind);
+        worse.limits.extend(version::limit(after.version, kinds));
         worse
     }
 }

@@ -10,6 +10,7 @@ use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::file_names::NAME_MAX;
 use orrery_model::kaas::files::ASSIGNMENT;
+use orrery_model::protocol::version::Behaviour;
 
 use super::entries::entry_finding;
 use super::unicode::{decomposed, folded};
@@ -55,7 +56,7 @@ impl NameChecker {
         for file in &volume.nested_groups {
             found.push(Problem::new(GROUP_IN_SUBDIRECTORY, &file.path).with_group(&file.group_id));
         }
-        let upgrade = match volume.version.known() {
+        let upgrade = match volume.version.has(Behaviour::EscapesFileNames) {
             Some(_) => UPGRADE_HIDES_OFFSETS,
             None => OFFSETS_UNDER_OLD_NAME,
         };
@@ -112,8 +113,9 @@ fn check_group(volume: &Volume, group: &Group<'_>) -> Vec<Problem> {
     if id.contains('/') && group.file.is_none_or(GroupFile::is_nested) {
         add(GROUP_ID_IS_A_PATH);
     }
-    let names = volume.version.candidates().map(|version| version.file_stem(id).len());
-    let bytes = names.max().unwrap_or_default();
+    // Only an id with these characters has a longer name, and few have them.
+    let is_plain = !id.contains(['%', '/', '\0']);
+    let bytes = if is_plain { id.len() } else { volume.version.simulated().file_stem(id).len() };
     if bytes >= NAME_MAX {
         let (kind, limit) = if bytes == NAME_MAX {
             (GROUP_ID_AT_LENGTH_LIMIT, NAME_BYTES_MAX)

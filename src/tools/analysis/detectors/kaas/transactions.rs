@@ -14,6 +14,7 @@ use orrery_model::kaas::transaction_files::{
 };
 use orrery_model::kaas::transactions::BLOCK;
 use orrery_model::protocol::api::node_id;
+use orrery_model::protocol::version::Behaviour;
 
 use crate::evidence::clock::Clock;
 use crate::evidence::slots::SlotCount;
@@ -114,8 +115,7 @@ impl<'a> Context<'a> {
         found.extend(self.check_prepared(txn));
         found.extend(self.check_group_coordinators(txn));
         found.extend(self.check_allocation(txn));
-        let mut releases = self.volume.version.candidates();
-        let ends_early = releases.any(|version| version.behaviour().fences_like_kafka);
+        let ends_early = self.volume.version.may_have(Behaviour::FencesLikeKafka);
         if txn.state.epoch >= i16::MAX - i16::from(ends_early) {
             found.push(
                 new_finding(PRODUCER_EPOCH_AT_LIMIT, txn)
@@ -153,7 +153,7 @@ impl<'a> Context<'a> {
             return None;
         }
         let pending = partitions(&txn.state.partitions);
-        let is_completed = (self.volume.version).surely(|kaas| kaas.resolves_offsets_first);
+        let is_completed = (self.volume.version).surely(Behaviour::ResolvesOffsetsFirst);
         let kind = if pending.is_empty() && !is_completed {
             TRANSACTION_STUCK_PREPARED
         } else {

@@ -10,6 +10,7 @@ use orrery_input::volume::Volume;
 use orrery_model::base::collect::Collect;
 use orrery_model::kaas::assignment::Assignment;
 use orrery_model::kaas::ownership::View;
+use orrery_model::protocol::version::Behaviour;
 
 use crate::evidence::view_of;
 
@@ -53,7 +54,7 @@ impl Moves {
                 restarted = without_partitions(old, new);
             }
             // A broker that is alone has no cache that another can make stale.
-            let is_harmless = volume.version.surely(|kaas| kaas.loads_on_use)
+            let is_harmless = volume.version.surely(Behaviour::LoadsOnUse)
                 && [old_view, &view].iter().all(|own| own.brokers().ids().len() <= 1);
             // A group can have moved away and back. A deleted pod also leaves the broker list, which changes the hash.
             let has_moved = |id: &str| {

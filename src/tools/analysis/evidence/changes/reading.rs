@@ -6,6 +6,7 @@ use orrery_input::copy::Extras;
 use orrery_input::tables::{Group, Location, Offset, Tables};
 use orrery_input::volume::{Content, Volume};
 use orrery_model::base::collect::Collect;
+use orrery_model::protocol::version::Behaviour;
 
 use super::progress::GroupPair;
 
@@ -66,7 +67,7 @@ impl<'c> VolumeReader<'c> {
             Some(((topic, partition.into()), Value::At(committed.offset.try_into().ok()?)))
         });
         let may_be_nested =
-            id.contains('/') && !self.volume.version.surely(|kaas| kaas.escapes_file_names);
+            id.contains('/') && !self.volume.version.surely(Behaviour::EscapesFileNames);
         Reading {
             rows: rows.collect(),
             rest: match content {

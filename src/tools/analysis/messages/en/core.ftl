@@ -281,9 +281,9 @@ finding-broker-without-recent-commits = No group on { $broker } stored a commit 
 finding-broker-without-recent-commits-advice =
     .condition = Skip this if the broker's groups are idle.
     .action = Check that the pod of { $broker } is Ready.
-finding-directory-named-like-group = The offsets file of group "{ $group }" is a directory, { $kaas ->
-    [new] so its commits fail, and the group stalls.
-   *[old] so its commits are not stored.
+finding-directory-named-like-group = The offsets file of group "{ $group }" is a directory, { $writesFirst ->
+    [yes] so its commits fail, and the group stalls.
+   *[no] so its commits are not stored.
 }
 finding-directory-named-like-group-advice = { step-confirm-directory } { step-rename-directory } { step-check-result }
 finding-dot-file-group = The offsets file of group "{ $group }" is hidden, because its name starts with a dot.
@@ -335,11 +335,11 @@ finding-group-id-ends-in-blank = The id of group "{ $group }" starts or ends wit
 finding-group-id-ends-in-blank-advice = Check that all its consumers spell group.id the same way.
 finding-group-id-ends-in-json = The id of group "{ $group }" itself ends in ".json".
 finding-group-id-ends-in-json-advice = No action is needed.
-finding-group-id-is-a-path = The id of group "{ $group }" contains a slash, which kaas 0.3.7 treats as a path. Its commits can be lost or overwrite another file.
+finding-group-id-is-a-path = The id of group "{ $group }" contains a slash, which kaas can treat as a path. Its commits can be lost or overwrite another file.
 finding-group-id-is-a-path-advice = { step-find-members } { step-id-without-slash } { step-switch-id }
-finding-group-id-too-long = Commits of this group { $kaas ->
-    [new] fail with INVALID_GROUP_ID
-   *[old] are not stored
+finding-group-id-too-long = Commits of this group { $escapesFileNames ->
+    [yes] fail with INVALID_GROUP_ID
+   *[no] are not stored
 }, because its id has { $bytes } bytes as a file name and the limit is { $limit }: "{ $group }".
 finding-group-id-too-long-advice = { step-find-members } { step-id-shorter } { step-switch-id }
 finding-group-in-subdirectory = Group "{ $group }" stores its offsets in a subdirectory that kaas does not create or scan.
@@ -367,25 +367,25 @@ finding-groups-on-fallback = Until { $home } returns, { $broker } is the fallbac
    *[other] { $count } groups
 }: { $items }.
 finding-groups-on-fallback-advice =
-    .warning = Do not reset the offsets of an idle group: { $kaas ->
-    [old] OffsetFetch answers -1 until a member joins, and a commit or reset before that join erases the offsets of all other partitions.
-    [new] until a member joins, a broker with a stale cache then rewinds the other partitions.
-   *[either] until a member joins, that erases the offsets of all other partitions in kaas 0.3.7, and can rewind them in 0.3.63.
+    .warning = Do not reset the offsets of an idle group: { $loadsOnUse ->
+    [no] OffsetFetch answers -1 until a member joins, and a commit or reset before that join erases the offsets of all other partitions.
+    [yes] until a member joins, a broker with a stale cache then rewinds the other partitions.
+   *[maybe] until a member joins, that can rewind or erase the offsets of all other partitions.
 }
     .action = Expect a rebalance when { $home } returns, and save the offsets files first: a move can lose offsets.
 finding-leftover-temporary-file = A temporary file of { $target } exists. Brokers do not read it.
 finding-leftover-temporary-file-advice = No action is needed. The next write replaces it.
 finding-load-by-broker = Groups per coordinator: { $items }.
 finding-load-by-broker-advice = No action is needed.
-finding-marker-empty = This transaction marker is empty, so { $broker } { $kaas ->
-    [old] never applies or removes it.
-    [new] will rename it to .bad, and never apply it.
-   *[either] never applies it.
+finding-marker-empty = This transaction marker is empty, so { $broker } { $setsMarkersAside ->
+    [no] never applies or removes it.
+    [yes] will rename it to .bad, and never apply it.
+   *[maybe] never applies it.
 }
 finding-marker-empty-advice = { step-confirm-empty } { step-check-stuck }
 finding-marker-for-down-broker = The { $which } marker of transaction "{ $transaction }" for { $items } is queued for { $broker }, which is { $health }. { $state ->
     [prepared] The transaction is still prepared, so its coordinator retries with the current leader.
-   *[complete] { $broker } drops it unless it leads the partition when it reads the queue. The marker is not sent again, except by kaas 0.3.67 and later.
+   *[complete] { $broker } drops it unless it leads the partition when it reads the queue. The marker is not sent again.
 }
 finding-marker-for-down-broker-advice = { step-save-marker } { step-check-stuck } { step-write-marker }
 finding-marker-for-unknown-broker = The { $which } marker of transaction "{ $transaction }" for { $items } is queued for "{ $broker }", which is not in the broker list. { $state ->
@@ -393,10 +393,10 @@ finding-marker-for-unknown-broker = The { $which } marker of transaction "{ $tra
    *[complete] The marker is not sent again.
 }
 finding-marker-for-unknown-broker-advice = { step-save-marker } { step-check-stuck } { step-write-marker }
-finding-marker-refused = { $broker } cannot parse this transaction marker{ $kaas ->
-    [old] {" "}and retries every 2 s:
-    [new] , and will rename it to .bad:
-   *[either] :
+finding-marker-refused = { $broker } cannot parse this transaction marker{ $setsMarkersAside ->
+    [no] {" "}and retries every 2 s:
+    [yes] , and will rename it to .bad:
+   *[maybe] :
 } { $reason }
 finding-marker-refused-advice = { step-keep-marker } { step-check-stuck }
 finding-marker-set-aside = A broker could not parse this transaction marker, and has set it aside. It is never applied or sent again.
@@ -405,10 +405,10 @@ finding-marker-superseded = A queued marker of transaction "{ $transaction }" ha
 finding-marker-superseded-advice = If a second snapshot still has the file, look for marker watcher errors in the log of { $broker }.
 finding-metadata-without-offset = Group "{ $group }" has metadata but no offset for { $items }.
 finding-metadata-without-offset-advice =
-    .warning = Avoid --reset-offsets on an idle group: { $kaas ->
-    [old] in kaas it can erase the offsets of other partitions.
-    [new] a broker with a stale cache then rewinds other partitions.
-   *[either] in kaas it can rewind or erase the offsets of other partitions.
+    .warning = Avoid --reset-offsets on an idle group: { $loadsOnUse ->
+    [no] in kaas it can erase the offsets of other partitions.
+    [yes] a broker with a stale cache then rewinds other partitions.
+   *[maybe] in kaas it can rewind or erase the offsets of other partitions.
 }
     .action = If the group reads these partitions, have a member seek to the first unprocessed record and commit; a later position skips records.
 finding-nfs-tombstone = NFS keeps this deleted file because a process still has it open. It is not a group.
@@ -419,10 +419,10 @@ finding-not-a-group-file = kaas ignores this file, because its name does not end
 finding-not-a-group-file-advice = No action is needed unless it is a group's renamed offsets file.
 finding-offset-below-zero = Group "{ $group }" has negative offsets: { $items }.
 finding-offset-below-zero-advice =
-    .warning = Avoid --reset-offsets on an idle group: { $kaas ->
-    [old] in kaas it can erase the offsets of other partitions.
-    [new] a broker with a stale cache then rewinds other partitions.
-   *[either] in kaas it can rewind or erase the offsets of other partitions.
+    .warning = Avoid --reset-offsets on an idle group: { $loadsOnUse ->
+    [no] in kaas it can erase the offsets of other partitions.
+    [yes] a broker with a stale cache then rewinds other partitions.
+   *[maybe] in kaas it can rewind or erase the offsets of other partitions.
 }
     .action = If the group reads these partitions, have a member seek to the first unprocessed record and commit; a later position skips records.
 finding-offset-beyond-53-bits = Group "{ $group }" has offsets of 2^53 or more: { $items }.
@@ -447,8 +447,8 @@ finding-offsets-by-position = The offsets file of group "{ $group }" is a JSON a
 finding-offsets-by-position-advice =
     .action = Find out what wrote the file.
     .note = The next commit restores the normal format.
-finding-offsets-file-refused = kaas cannot load the offsets of group "{ $group }": { $reason }{ $kaas ->
-    [new] {" "}Unless its coordinator has cached them, the group stalls with COORDINATOR_LOAD_IN_PROGRESS, and skips nothing.
+finding-offsets-file-refused = kaas cannot load the offsets of group "{ $group }": { $reason }{ $loadsOnUse ->
+    [yes] {" "}Unless its coordinator has cached them, the group stalls with COORDINATOR_LOAD_IN_PROGRESS, and skips nothing.
    *[other] {""}
 }
 finding-offsets-file-refused-advice = { step-stop-consumers } { step-save-file } { step-repair-offsets } { step-stop-exposed } { step-restart-coordinator } { plan-do-start-consumers } { step-check-result }
@@ -456,12 +456,12 @@ finding-offsets-file-without-offsets = The offsets file of group "{ $group }" co
 finding-offsets-file-without-offsets-advice = No action is needed unless the group should have offsets.
 finding-offsets-in-old-shape = The offsets file of group "{ $group }" has an old format that kaas loads as empty. At risk: { $items }.
 finding-offsets-in-old-shape-advice = { step-stop-consumers } { step-save-file } { step-wrap-offsets } { step-stop-exposed } { step-restart-coordinator } { plan-do-start-consumers } { step-check-result }
-finding-offsets-under-old-name = { $kaas ->
-    [new] kaas does not find the offsets of group "{ $group }".
-   *[either] A broker of kaas 0.3.63 does not find the offsets of group "{ $group }".
-} Their file has the name that 0.3.7 gave it, and 0.3.63 looks for { $target }.
+finding-offsets-under-old-name = { $escapesFileNames ->
+    [yes] kaas does not find the offsets of group "{ $group }".
+   *[maybe] A broker that escapes file names does not find the offsets of group "{ $group }".
+} Their file has the name that an older release gave it, and the broker looks for { $target }.
 finding-offsets-under-old-name-advice = { step-stop-hidden } { step-rename-offsets } { plan-do-start-consumers } { step-check-result }
-finding-replaced-offsets-file = kaas ignores this file of 0.3.7, because group "{ $group }" now commits to { $target }. Unless its offsets were restored, it has started from auto.offset.reset.
+finding-replaced-offsets-file = kaas ignores this file of an older release, because group "{ $group }" now commits to { $target }. Unless its offsets were restored, it has started from auto.offset.reset.
 finding-offsets-unknown-field = The offsets file of group "{ $group }" has fields that kaas ignores: { $items }.
 finding-offsets-unknown-field-advice = No action is needed. The next commit drops them.
 finding-offsets-white-space = The offsets file of group "{ $group }" was edited: it contains whitespace, which brokers do not write.
@@ -470,10 +470,10 @@ finding-offsets-without-fence = The offsets file of group "{ $group }" has no fe
 finding-offsets-without-fence-advice = No action is needed if you removed the fence: the next commit of a new offset adds it. If a commit does not, finish upgrading kaas on all brokers.
 finding-paths-outside = These paths are outside the volume at "{ $root }" and were ignored: { $items }.
 finding-paths-outside-advice = If they belong to another volume, analyze it separately.
-finding-producer-epoch-at-limit = Transactional id "{ $transaction }" has producer epoch { $epoch }. { $kaas ->
-    [old] That is the highest, so the next InitProducerId assigns a new producer id.
-    [new] The next InitProducerId assigns a new producer id, as from epoch 32766 on.
-   *[either] The next InitProducerId assigns a new producer id from epoch 32767 on in kaas 0.3.7, and from 32766 on in 0.3.63.
+finding-producer-epoch-at-limit = Transactional id "{ $transaction }" has producer epoch { $epoch }. { $fencesLikeKafka ->
+    [no] That is the highest, so the next InitProducerId assigns a new producer id.
+    [yes] The next InitProducerId assigns a new producer id, as from epoch 32766 on.
+   *[maybe] The next InitProducerId can assign a new producer id.
 }
 finding-producer-epoch-at-limit-advice = Check whether the producer restarts in a loop.
 finding-producer-id-beyond-block = After a restart, { $broker } may reuse the producer id of "{ $transaction }". That id is number { $number } of its range, but nextBlock in { $blockfile } is { $comes }.
@@ -528,17 +528,17 @@ finding-transaction-overdue = Transaction "{ $transaction }" on { $coordinator -
 } has been open for at least { $duration }. It should have been aborted within 10 s after its timeout of { $timeout } s.
 finding-transaction-overdue-advice =
     .action = If a second snapshot shows the same, check that the coordinator is running and can write to the volume.
-    .note = { $kaas ->
-    [old] In kaas, restarting the producer does not abort the transaction.
-    [new] Restarting the producer also aborts the transaction.
-   *[either] Restarting the producer aborts the transaction in kaas 0.3.63, but not in 0.3.7.
+    .note = { $fencesLikeKafka ->
+    [no] In kaas, restarting the producer does not abort the transaction.
+    [yes] Restarting the producer also aborts the transaction.
+   *[maybe] Restarting the producer may not abort the transaction.
 }
 finding-transaction-owes-markers = Transaction "{ $transaction }" is in { $state }, { $count ->
     [0] and its coordinator has yet to complete it.
    *[other] with markers pending for { $items }.
 }
 finding-transaction-owes-markers-advice = { step-await-retry } { step-read-marker-log }
-finding-transaction-stuck-prepared = Transaction "{ $transaction }" is in { $state } without partitions, a state that kaas 0.3.7 does not complete by itself. Its producer gets CONCURRENT_TRANSACTIONS.
+finding-transaction-stuck-prepared = Transaction "{ $transaction }" is in { $state } without partitions, a state that kaas may never complete by itself. Its producer gets CONCURRENT_TRANSACTIONS.
 finding-transaction-stuck-prepared-advice =
     .action = If a second snapshot shows the same, stop the producer and start it with a new transactional.id.
     .note = A restart with the same id does not clear the state.
@@ -549,7 +549,7 @@ finding-transaction-without-timeout = Transaction "{ $transaction }" is open wit
 finding-transaction-without-timeout-advice =
     .warning = A commit would also commit the abandoned records.
     .action = If its producer is gone, start one with the same transactional.id, send a record, flush, and call abortTransaction().
-finding-upgrade-hides-offsets = An upgrade from kaas 0.3.7 hides the offsets of group "{ $group }", because 0.3.63 looks for them in { $target }.
+finding-upgrade-hides-offsets = An upgrade of kaas hides the offsets of group "{ $group }", because later releases look for them in { $target }.
 finding-upgrade-hides-offsets-advice = { step-stop-for-upgrade } { step-rename-after-upgrade } { plan-do-start-consumers }
 
 # The steps of that advice. volume/findings/remedy.rs lists them in the same order.
@@ -563,7 +563,7 @@ step-restart-controller =
     .note = Its groups move. This line saves the offsets, and fails if any are lost.
 step-unless-failover = Skip this if the controller stopped less than 30 s before the snapshot.
 step-restart-silent-controller =
-    .warning = If writes to the volume have failed, repair it and let the groups commit again first. Until then, a restart of kaas 0.3.7 can lose offsets that exist only in memory.
+    .warning = If writes to the volume have failed, repair it and let the groups commit again first. Until then, a restart can lose offsets that exist only in memory.
     .action = Restart the controller, { $coordinator }.
     .note = Its groups move. This line saves the offsets, and fails if any are lost.
 step-stop-for-controller =
@@ -640,19 +640,19 @@ step-remove-byte-order-mark = Remove the byte order mark.
 advice-byte-order-mark = { step-stop-consumers } { step-save-file } { step-remove-byte-order-mark } { step-stop-exposed } { step-restart-coordinator } { plan-do-start-consumers } { step-check-result }
 step-wrap-offsets = Wrap the file's content in {"{"}"offsets":…{"}"}.
 step-stop-hidden =
-    .condition = Skip all of these steps if { $kaas ->
-        [new] {""}
-       *[either] all brokers stay on kaas 0.3.7, or if{" "}
+    .condition = Skip all of these steps if { $escapesFileNames ->
+        [yes] {""}
+       *[maybe] all brokers stay on kaas 0.3.7, or if{" "}
     }"{ $group }" was deleted on purpose.
     .action = Stop the consumers of "{ $group }".
 step-rename-offsets =
-    .action = { $kaas ->
-        [new] Give the file its new name.
-       *[either] Once all brokers run kaas 0.3.63 or later, give the file its new name.
+    .action = { $escapesFileNames ->
+        [yes] Give the file its new name.
+       *[maybe] Once all brokers run kaas 0.3.63 or later, give the file its new name.
     }
     .note = This fails if the group has committed under that name meanwhile. It may then have skipped records, so restore its offsets from an earlier snapshot.
 step-stop-for-upgrade =
-    .condition = Skip all of these steps unless you are about to upgrade from kaas 0.3.7.
+    .condition = Skip all of these steps unless you are about to upgrade kaas.
     .action = Stop the consumers of "{ $group }" before the upgrade.
 step-rename-after-upgrade =
     .warning = Keep them stopped until this is done, or they start from auto.offset.reset.
@@ -684,9 +684,9 @@ step-rename-directory-now =
 step-find-members = Find the consumers of "{ $group }".
 step-id-not-empty = Choose a group.id that is not empty.
 step-id-without-slash = Choose a group.id without a slash.
-step-id-shorter = { $kaas ->
-    [new] Choose a shorter group.id.
-   *[old] Choose a shorter group.id, before the coordinator restarts.
+step-id-shorter = { $escapesFileNames ->
+    [yes] Choose a shorter group.id.
+   *[no] Choose a shorter group.id, before the coordinator restarts.
 }
 step-switch-id =
     .action = Commit the offsets of the processed records under the new id before you switch to it.
@@ -755,7 +755,7 @@ verdict-worst = { $problem ->
     [below-min-isr] Commits fail on offsets partitions below min.insync.replicas{ $affected }
     [no-coordinator] No coordinator for { $groups }
     [fenced] Every commit fails for { $groups }
-    [hidden-offsets] kaas 0.3.63 does not find the offsets of { $groups }
+    [hidden-offsets] kaas does not find the offsets of { $groups }
     [upgrade] An upgrade of kaas would hide the offsets of { $groups }
     [bad-offsets] kaas cannot load the offsets of { $groups }
     [conflicting-pins] Conflicting pins can interrupt { $groups }
@@ -874,12 +874,12 @@ verdict-counts = { $alive } of { $brokers ->
 }.
 verdict-assignment = Assignment v{ $version }, written by { $broker } at { $time }.
 version-known = The brokers run kaas { $version }.
-version-later = The brokers run kaas { $version }, which is judged as 0.3.63.
-version-open = This depends on the version of kaas, so problems of both 0.3.7 and 0.3.63 count. { $state ->
-    [between] The brokers run { $version }, which may behave like either.
-    [mixed] The brokers run different versions.
-    [later] The files show only that it is later than 0.3.7. Give it with --kaas-version, or in the page under Diagnose > Snapshot.
-   *[unknown] Give the version with --kaas-version, or in the page under Diagnose > Snapshot.
+version-later = The brokers run kaas { $tag }, which is later than any model. It is judged as { $version }.
+version-contradicted = This is judged as kaas { $version }, as given with --kaas-version. That contradicts the image tag { $tag }.
+version-open = This depends on the release of kaas, so the problems of every release from { $oldest } to { $version } count. { $state ->
+    [between] The brokers run one between those.
+    [mixed] The brokers run different ones.
+   *[unknown] Give the release with --kaas-version, or in the page under Diagnose > Snapshot.
 }
 verdict-no-assignment = Coordinators are unknown without a valid assignment.json.
 verdict-time = State as of { $time }. A failure in the minute before may not show yet.
@@ -892,20 +892,20 @@ verdict-no-file-times = Not checked: frozen brokers. The files' modification tim
 
 # Why a group is coordinated where it is.
 
-explain-not-stored = Commits of this group are confirmed but not stored: kaas 0.3.7 uses the id as a file name, and { $reason ->
+explain-not-stored = Commits of this group are confirmed but not stored if kaas uses the id as a file name, and { $reason ->
     [nul] this id contains a NUL character
     [long] this id is longer than { $limit } bytes
    *[slash] the slash in this id names a directory that kaas does not create
 }. The offsets are lost when the coordinator restarts or changes. Use another group.id, and commit the offsets of the processed records under it before switching.
-explain-stored-elsewhere = kaas 0.3.7 uses the id as a path, so commits of this group are confirmed but either not stored or written over another file. Use a group.id without a slash, and commit the offsets of the processed records under it before switching.
+explain-stored-elsewhere = If kaas uses the id as a path, commits of this group are confirmed but either not stored or written over another file. Use a group.id without a slash, and commit the offsets of the processed records under it before switching.
 explain-refused = Commits of this group fail with INVALID_GROUP_ID, because its id is longer than { $limit } bytes as a file name. Each /, % and NUL counts three times. Use a shorter group.id.
 explain-unknown-group = The volume has no pin and no offsets for this group. Check the spelling: any id has a coordinator.
 explain-transactional-offsets = The volume has transactions. If this group commits with sendOffsetsToTransaction(), kaas loses the commit without an error when the transaction has another coordinator, and the group only looks idle. After each commitTransaction(), call commitSync(offsets) with the offsets given to sendOffsetsToTransaction(). Without arguments, commitSync() commits everything that poll() returned, and a crash or an abort then loses the records outside the transaction.
 explain-idle = The group last stored a commit under assignment v{ $version }; the current one is v{ $assignment }. It may be idle.
-explain-offsets-not-loaded = { $kaas ->
-    [old] After a move or a coordinator restart, OffsetFetch answers -1 until a member joins. A commit or offset reset before that join erases the stored offsets of all other partitions. Auto-commit can cause this.
-    [new] A broker keeps its cache of the offsets after the group has moved away. If the group returns, a commit or offset reset before any member has joined rewinds the other partitions to that cache.
-   *[either] After a move or a restart of kaas 0.3.7, a commit or offset reset before any member has joined erases the stored offsets of all other partitions. In 0.3.63 it can rewind them, at a broker that has had the group before. Auto-commit can cause this.
+explain-offsets-not-loaded = { $loadsOnUse ->
+    [no] After a move or a coordinator restart, OffsetFetch answers -1 until a member joins. A commit or offset reset before that join erases the stored offsets of all other partitions. Auto-commit can cause this.
+    [yes] A broker keeps its cache of the offsets after the group has moved away. If the group returns, a commit or offset reset before any member has joined rewinds the other partitions to that cache.
+   *[maybe] After a move or a coordinator restart, a commit or offset reset before any member has joined can rewind or erase the stored offsets of all other partitions. Auto-commit can cause this.
 }
 
 # Steps of a plan and what it assumes.
@@ -1044,13 +1044,13 @@ plan-reason-served = Every group has a coordinator after each step{ $count ->
     [one] , with 1 broker down or draining.
    *[other] , with { $count } brokers down or draining.
 }
-plan-reason-loss = { $kaas ->
-    [old] A commit that reaches a new coordinator before any member has joined erases the group's other offsets.
-    [new] In kaas 0.3.63, a move rewinds or erases offsets if the new coordinator has a stale cache, or if the old one still takes a commit.{ $state ->
+plan-reason-loss = { $loadsOnUse ->
+    [no] A commit that reaches a new coordinator before any member has joined erases the group's other offsets.
+    [yes] A move rewinds or erases offsets if the new coordinator has a stale cache, or if the old one still takes a commit.{ $state ->
         [all] {" "}A snapshot cannot rule that out, so every group that moves is at risk.
        *[some] {""}
     }
-   *[either] In kaas 0.3.7, a commit that reaches a new coordinator before any member has joined erases the group's other offsets. In 0.3.63, a stale cache can rewind or erase them.
+   *[maybe] A commit that reaches a new coordinator before any member has joined can rewind or erase the group's other offsets.
 }
 plan-reason-transactions = An open transaction also loses its offsets when a coordinator changes.
 upgrade-warning = If this upgrades kaas from 0.3.7, it hides the offsets of { $items }. Follow the steps of upgrade-hides-offsets in the analysis of a snapshot.
@@ -1166,10 +1166,10 @@ plan-do-stop-all =
     .note = The next step can make any group load its offsets anew, so guard waits until none has committed for 75 s.
 step-load-offsets =
     .action = If a group uses assign(), join it once with this command.
-    .note = { $kaas ->
-    [old] Until a join, kaas gives such consumers no offsets.
-    [new] A join makes its coordinator read the offsets file again, in case its cache is stale.
-   *[either] Until a join, kaas 0.3.7 gives such consumers no offsets, and 0.3.63 can give them stale ones.
+    .note = { $loadsOnUse ->
+    [no] Until a join, kaas gives such consumers no offsets.
+    [yes] A join makes its coordinator read the offsets file again, in case its cache is stale.
+   *[maybe] Until a join, kaas can give such consumers stale offsets, or none.
 }
 plan-do-check-certificate =
     .action = If a listener uses TLS, check that each new broker's certificate matches its name.

@@ -535,7 +535,7 @@ diff-do-start =
     .note = They repeat all records from those offsets on. Before you resume a rollout, make a new plan from a new snapshot, and follow its steps.
 diff-left-unknown = Records may stay unread where that snapshot has no offset: { $items }.
 diff-left-deleted = The offsets of deleted topics cannot be restored: { $items }.
-diff-left-unnamed = These offsets get no restore, because their file can belong to either of two groups: { $items }. Versions of kaas after 0.3.7 encode / and % in file names. Give the version of kaas, or compare with a snapshot that pins the group.
+diff-left-unnamed = These offsets get no restore, because their file can belong to either of two groups: { $items }. Later releases of kaas encode / and % in file names. Give the version of kaas, or compare with a snapshot that pins the group.
 diff-restore-unsound = A snapshot is damaged, or the two are in the wrong order, so more offsets may be lost than they show.
 diff-restore-impossible = Nothing that was lost can be restored from these snapshots.
 diff-restore-written = { $count ->
@@ -552,7 +552,7 @@ diff-do-restore =
 diff-do-edit = If a topic was created again, first set its offsets in the CSV files to 0.
 diff-do-check =
     .action = Check the offsets files in a new snapshot.
-    .note = kaas can report success for a commit that it has not stored: 0.3.7 if the write fails, and 0.3.63 if the commit equals its stale cache.
+    .note = kaas can report success for a commit that it has not stored, for example if the commit equals its stale cache.
 diff-gate-passed = --fail-on { $conditions } found nothing
 diff-gate-unknown = the input does not show all that --fail-on { $conditions } needs
 diff-gate-failed = { $trend ->
@@ -1165,10 +1165,10 @@ worse-do-next-block =
     .action = Set nextBlock to a multiple of 1000 far above { $high }.
     .note = Then go on at once, because { $broker } overwrites the file with each new block.
 worse-silent-groups = { $items } stopped committing. A volume does not show whether records wait.
-worse-idle-moves = { $items } moved to another coordinator without a commit. { $kaas ->
-    [old] Until a member joins, OffsetFetch answers -1, and a reset erases the offsets of the other partitions.
-    [new] If that broker has a stale cache, a reset before a member joins rewinds the other partitions.
-   *[either] Until a member joins, a reset erases the offsets of the other partitions in kaas 0.3.7, and can rewind them in 0.3.63.
+worse-idle-moves = { $items } moved to another coordinator without a commit. { $loadsOnUse ->
+    [no] Until a member joins, OffsetFetch answers -1, and a reset erases the offsets of the other partitions.
+    [yes] If that broker has a stale cache, a reset before a member joins rewinds the other partitions.
+   *[maybe] Until a member joins, a reset can rewind or erase the offsets of the other partitions.
 }
 worse-added-partitions = { $items } began to commit in further partitions, and with auto.offset.reset=latest may have skipped their first records.
 worse-streams-stopped = Streams application "{ $group }" has stopped
@@ -1256,9 +1256,9 @@ guard-one-broker = If the step stops the broker { $exec ->
     [0] at the only bootstrap address, no snapshot can be taken until it returns. Give --bootstrap-server several brokers
    *[other] that --exec or the only bootstrap address leads to, no snapshot can be taken until it returns. Use another host, and several addresses
 }.
-guard-stop-consumers = Stop the consumers of these groups, because a move can { $kaas ->
-    [old] erase
-   *[either] rewind or erase
+guard-stop-consumers = Stop the consumers of these groups, because a move can { $loadsOnUse ->
+    [no] erase
+   *[maybe] rewind or erase
 } their offsets: { $items }. { $why ->
     [chart] The chart is not known to be the installed version, so it may replace every pod.{" "}
     [unknown] It is unknown which groups this command moves, so all count.{" "}

@@ -263,9 +263,9 @@ finding-broker-without-recent-commits = 在其他 broker 最近 { $duration }的
 finding-broker-without-recent-commits-advice =
     .condition = 如果该 broker 上的组处于空闲状态，请跳过。
     .action = 确认 { $broker } 的 Pod 已就绪。
-finding-directory-named-like-group = 消费者组 "{ $group }" 的 Offset 文件是一个目录，{ $kaas ->
-    [new] 因此其提交会失败，该组会停滞。
-   *[old] 因此其提交不会被保存。
+finding-directory-named-like-group = 消费者组 "{ $group }" 的 Offset 文件是一个目录，{ $writesFirst ->
+    [yes] 因此其提交会失败，该组会停滞。
+   *[no] 因此其提交不会被保存。
 }
 finding-directory-named-like-group-advice = { step-confirm-directory }{ step-rename-directory }{ step-check-result }
 finding-dot-file-group = 消费者组 "{ $group }" 的 Offset 文件名以点开头，属于隐藏文件。
@@ -317,11 +317,11 @@ finding-group-id-ends-in-blank = 消费者组 "{ $group }" 的 id 以空白字�
 finding-group-id-ends-in-blank-advice = 检查其所有消费者的 group.id 写法是否一致。
 finding-group-id-ends-in-json = 消费者组 "{ $group }" 的 id 本身以 ".json" 结尾。
 finding-group-id-ends-in-json-advice = 无需处理。
-finding-group-id-is-a-path = 消费者组 "{ $group }" 的 id 含有斜杠，kaas 0.3.7 会将其当作路径。其提交可能丢失或覆盖其他文件。
+finding-group-id-is-a-path = 消费者组 "{ $group }" 的 id 含有斜杠，kaas 可能将其当作路径。其提交可能丢失或覆盖其他文件。
 finding-group-id-is-a-path-advice = { step-find-members }{ step-id-without-slash }{ step-switch-id }
-finding-group-id-too-long = 该组的提交{ $kaas ->
-    [new] 会因 INVALID_GROUP_ID 而失败
-   *[old] 不会被保存
+finding-group-id-too-long = 该组的提交{ $escapesFileNames ->
+    [yes] 会因 INVALID_GROUP_ID 而失败
+   *[no] 不会被保存
 }，因为其 id 作为文件名长 { $bytes } 字节，而上限为 { $limit }："{ $group }"。
 finding-group-id-too-long-advice = { step-find-members }{ step-id-shorter }{ step-switch-id }
 finding-group-in-subdirectory = 消费者组 "{ $group }" 的 Offset 保存在子目录中，kaas 不会创建或扫描该目录。
@@ -340,20 +340,20 @@ finding-groups-look-alike-advice =
     .note = 修改 group.id 之前请比较 Offset：消费者会从新 id 的 Offset 继续。
 finding-groups-on-fallback = 在 { $home } 恢复之前，{ $broker } 是 { $count } 个消费者组的后备 broker：{ $items }。
 finding-groups-on-fallback-advice =
-    .warning = 不要重置空闲组的 Offset：{ $kaas ->
-    [old] 在有成员加入之前 OffsetFetch 返回 -1，在此之前提交或重置会抹掉其他所有分区的 Offset。
-    [new] 在有成员加入之前，缓存已过期的 broker 会因此使其他分区回退。
-   *[either] 在有成员加入之前，这在 kaas 0.3.7 中会抹掉其他所有分区的 Offset，在 0.3.63 中可能使它们回退。
+    .warning = 不要重置空闲组的 Offset：{ $loadsOnUse ->
+    [no] 在有成员加入之前 OffsetFetch 返回 -1，在此之前提交或重置会抹掉其他所有分区的 Offset。
+    [yes] 在有成员加入之前，缓存已过期的 broker 会因此使其他分区回退。
+   *[maybe] 在有成员加入之前，这可能回退或抹掉其他所有分区的 Offset。
 }
     .action = { $home } 恢复时会发生重平衡，请先保存 Offset 文件：迁移可能丢失 Offset。
 finding-leftover-temporary-file = 存在 { $target } 的临时文件。broker 不会读取它。
 finding-leftover-temporary-file-advice = 无需处理。下次写入会替换它。
 finding-load-by-broker = 各协调器的消费者组数：{ $items }。
 finding-load-by-broker-advice = 无需处理。
-finding-marker-empty = 该事务标记为空，{ $broker } { $kaas ->
-    [old] 既不会应用也不会删除它。
-    [new] 会把它改名为 .bad，且永远不会应用它。
-   *[either] 永远不会应用它。
+finding-marker-empty = 该事务标记为空，{ $broker } { $setsMarkersAside ->
+    [no] 既不会应用也不会删除它。
+    [yes] 会把它改名为 .bad，且永远不会应用它。
+   *[maybe] 永远不会应用它。
 }
 finding-marker-empty-advice = { step-confirm-empty }{ step-check-stuck }
 finding-marker-for-down-broker = 事务 "{ $transaction }" 发往 { $items } 的 { $which } 标记在等待 { $broker }（{ $health ->
@@ -363,7 +363,7 @@ finding-marker-for-down-broker = 事务 "{ $transaction }" 发往 { $items } 的
    *[gone] 不在列表中
 }）。{ $state ->
     [prepared] 事务仍处于准备状态，其协调器会向当前 leader 重试。
-   *[complete] { $broker } 读取队列时若不是该分区的 leader，就会丢弃它。除 kaas 0.3.67 及更高版本外，该标记不会重发。
+   *[complete] { $broker } 读取队列时若不是该分区的 leader，就会丢弃它。该标记不会重发。
 }
 finding-marker-for-down-broker-advice = { step-save-marker }{ step-check-stuck }{ step-write-marker }
 finding-marker-for-unknown-broker = 事务 "{ $transaction }" 发往 { $items } 的 { $which } 标记在等待不在 broker 列表中的 "{ $broker }"。{ $state ->
@@ -371,10 +371,10 @@ finding-marker-for-unknown-broker = 事务 "{ $transaction }" 发往 { $items } 
    *[complete] 该标记不会重发。
 }
 finding-marker-for-unknown-broker-advice = { step-save-marker }{ step-check-stuck }{ step-write-marker }
-finding-marker-refused = { $broker } 无法解析该事务标记{ $kaas ->
-    [old] ，每 2 秒重试一次：
-    [new] ，会把它改名为 .bad：
-   *[either] ：
+finding-marker-refused = { $broker } 无法解析该事务标记{ $setsMarkersAside ->
+    [no] ，每 2 秒重试一次：
+    [yes] ，会把它改名为 .bad：
+   *[maybe] ：
 }{ $reason }
 finding-marker-refused-advice = { step-keep-marker }{ step-check-stuck }
 finding-marker-set-aside = 某个 broker 无法解析该事务标记，已将它搁置。它永远不会被应用或重发。
@@ -383,10 +383,10 @@ finding-marker-superseded = 事务 "{ $transaction }" 的排队标记的生产�
 finding-marker-superseded-advice = 如果第二份快照中该文件仍在，请在 { $broker } 的日志中查找 marker watcher 错误。
 finding-metadata-without-offset = 消费者组 "{ $group }" 的 { $items } 有元数据但没有 Offset。
 finding-metadata-without-offset-advice =
-    .warning = 避免对空闲组使用 --reset-offsets：{ $kaas ->
-    [old] 在 kaas 中它可能抹掉其他分区的 Offset。
-    [new] 缓存已过期的 broker 会因此使其他分区回退。
-   *[either] 在 kaas 中它可能回退或抹掉其他分区的 Offset。
+    .warning = 避免对空闲组使用 --reset-offsets：{ $loadsOnUse ->
+    [no] 在 kaas 中它可能抹掉其他分区的 Offset。
+    [yes] 缓存已过期的 broker 会因此使其他分区回退。
+   *[maybe] 在 kaas 中它可能回退或抹掉其他分区的 Offset。
 }
     .action = 如果该组消费这些分区，请让一个成员 seek 到第一条未处理的记录并提交；位置偏后会跳过记录。
 finding-nfs-tombstone = 该文件已删除，但仍被某进程打开，因此被 NFS 保留。它不是消费者组。
@@ -397,10 +397,10 @@ finding-not-a-group-file = 该文件名不以 ".json" 结尾，kaas 会忽略它
 finding-not-a-group-file-advice = 除非它是某个组被重命名的 Offset 文件，否则无需处理。
 finding-offset-below-zero = 消费者组 "{ $group }" 有负的 Offset：{ $items }。
 finding-offset-below-zero-advice =
-    .warning = 避免对空闲组使用 --reset-offsets：{ $kaas ->
-    [old] 在 kaas 中它可能抹掉其他分区的 Offset。
-    [new] 缓存已过期的 broker 会因此使其他分区回退。
-   *[either] 在 kaas 中它可能回退或抹掉其他分区的 Offset。
+    .warning = 避免对空闲组使用 --reset-offsets：{ $loadsOnUse ->
+    [no] 在 kaas 中它可能抹掉其他分区的 Offset。
+    [yes] 缓存已过期的 broker 会因此使其他分区回退。
+   *[maybe] 在 kaas 中它可能回退或抹掉其他分区的 Offset。
 }
     .action = 如果该组消费这些分区，请让一个成员 seek 到第一条未处理的记录并提交；位置偏后会跳过记录。
 finding-offset-beyond-53-bits = 消费者组 "{ $group }" 有不小于 2^53 的 Offset：{ $items }。
@@ -425,8 +425,8 @@ finding-offsets-by-position = 消费者组 "{ $group }" 的 Offset 文件是 JSO
 finding-offsets-by-position-advice =
     .action = 查明是什么写入了该文件。
     .note = 下次提交会恢复正常格式。
-finding-offsets-file-refused = kaas 无法加载消费者组 "{ $group }" 的 Offset：{ $reason }{ $kaas ->
-    [new] 除非其协调器已有缓存，否则该组会因 COORDINATOR_LOAD_IN_PROGRESS 而停滞，但不会跳过记录。
+finding-offsets-file-refused = kaas 无法加载消费者组 "{ $group }" 的 Offset：{ $reason }{ $loadsOnUse ->
+    [yes] 除非其协调器已有缓存，否则该组会因 COORDINATOR_LOAD_IN_PROGRESS 而停滞，但不会跳过记录。
    *[other] {""}
 }
 finding-offsets-file-refused-advice = { step-stop-consumers }{ step-save-file }{ step-repair-offsets }{ step-stop-exposed }{ step-restart-coordinator }{ plan-do-start-consumers }{ step-check-result }
@@ -434,12 +434,12 @@ finding-offsets-file-without-offsets = 消费者组 "{ $group }" 的 Offset 文�
 finding-offsets-file-without-offsets-advice = 除非该组本应有 Offset，否则无需处理。
 finding-offsets-in-old-shape = 消费者组 "{ $group }" 的 Offset 文件是旧格式，kaas 会将其加载为空。可能丢失：{ $items }。
 finding-offsets-in-old-shape-advice = { step-stop-consumers }{ step-save-file }{ step-wrap-offsets }{ step-stop-exposed }{ step-restart-coordinator }{ plan-do-start-consumers }{ step-check-result }
-finding-offsets-under-old-name = { $kaas ->
-    [new] kaas 找不到消费者组 "{ $group }" 的 Offset。
-   *[either] kaas 0.3.63 的 broker 找不到消费者组 "{ $group }" 的 Offset。
-}其文件仍是 0.3.7 所用的名称，而 0.3.63 查找的是 { $target }。
+finding-offsets-under-old-name = { $escapesFileNames ->
+    [yes] kaas 找不到消费者组 "{ $group }" 的 Offset。
+   *[maybe] 会转义文件名的 broker 找不到消费者组 "{ $group }" 的 Offset。
+}其文件仍是旧版本所用的名称，而 broker 查找的是 { $target }。
 finding-offsets-under-old-name-advice = { step-stop-hidden }{ step-rename-offsets }{ plan-do-start-consumers }{ step-check-result }
-finding-replaced-offsets-file = kaas 会忽略这个 0.3.7 的文件，因为消费者组 "{ $group }" 现在提交到 { $target }。除非其 Offset 已被恢复，否则它是从 auto.offset.reset 开始的。
+finding-replaced-offsets-file = kaas 会忽略这个旧版本的文件，因为消费者组 "{ $group }" 现在提交到 { $target }。除非其 Offset 已被恢复，否则它是从 auto.offset.reset 开始的。
 finding-offsets-unknown-field = 消费者组 "{ $group }" 的 Offset 文件含有 kaas 会忽略的字段：{ $items }。
 finding-offsets-unknown-field-advice = 无需处理。下次提交会丢弃它们。
 finding-offsets-white-space = 消费者组 "{ $group }" 的 Offset 文件被编辑过：其中含有 broker 不会写入的空白字符。
@@ -448,10 +448,10 @@ finding-offsets-without-fence = 消费者组 "{ $group }" 的 Offset 文件没�
 finding-offsets-without-fence-advice = 如果 fence 是你删除的，则无需处理：下次提交新 Offset 时会重新加上。如果提交后仍没有，请完成所有 broker 的 kaas 升级。
 finding-paths-outside = 以下路径位于卷 "{ $root }" 之外，已忽略：{ $items }。
 finding-paths-outside-advice = 如果它们属于另一个卷，请单独分析。
-finding-producer-epoch-at-limit = 事务 id "{ $transaction }" 的生产者 epoch 为 { $epoch }。{ $kaas ->
-    [old] 这已是最大值，下一次 InitProducerId 会分配新的生产者 id。
-    [new] 从 epoch 32766 起，下一次 InitProducerId 会分配新的生产者 id。
-   *[either] 下一次 InitProducerId 会分配新的生产者 id：kaas 0.3.7 从 epoch 32767 起，0.3.63 从 32766 起。
+finding-producer-epoch-at-limit = 事务 id "{ $transaction }" 的生产者 epoch 为 { $epoch }。{ $fencesLikeKafka ->
+    [no] 这已是最大值，下一次 InitProducerId 会分配新的生产者 id。
+    [yes] 从 epoch 32766 起，下一次 InitProducerId 会分配新的生产者 id。
+   *[maybe] 下一次 InitProducerId 可能分配新的生产者 id。
 }
 finding-producer-epoch-at-limit-advice = 检查该生产者是否在反复重启。
 finding-producer-id-beyond-block = { $broker } 重启后可能重复分配生产者 id："{ $transaction }" 使用了其区间内的第 { $number } 号，而 { $blockfile } 中的 nextBlock 为 { $comes }。
@@ -503,17 +503,17 @@ finding-transaction-overdue = { $coordinator ->
 } 上的事务 "{ $transaction }" 已持续至少 { $duration }。它本应在 { $timeout } 秒超时后的 10 秒内被中止。
 finding-transaction-overdue-advice =
     .action = 如果第二份快照结果相同，请检查协调器是否在运行、能否写入卷。
-    .note = { $kaas ->
-    [old] 在 kaas 中，重启生产者不会中止该事务。
-    [new] 重启生产者也会中止该事务。
-   *[either] 重启生产者在 kaas 0.3.63 中会中止该事务，在 0.3.7 中不会。
+    .note = { $fencesLikeKafka ->
+    [no] 在 kaas 中，重启生产者不会中止该事务。
+    [yes] 重启生产者也会中止该事务。
+   *[maybe] 重启生产者不一定会中止该事务。
 }
 finding-transaction-owes-markers = 事务 "{ $transaction }" 处于 { $state }，{ $count ->
     [0] 其协调器尚未完成它。
    *[other] { $items } 的标记尚待写入。
 }
 finding-transaction-owes-markers-advice = { step-await-retry }{ step-read-marker-log }
-finding-transaction-stuck-prepared = 事务 "{ $transaction }" 处于 { $state } 且没有分区，kaas 0.3.7 不会自行完成这种事务。其生产者会收到 CONCURRENT_TRANSACTIONS。
+finding-transaction-stuck-prepared = 事务 "{ $transaction }" 处于 { $state } 且没有分区，kaas 可能永远不会自行完成这种事务。其生产者会收到 CONCURRENT_TRANSACTIONS。
 finding-transaction-stuck-prepared-advice =
     .action = 如果第二份快照结果相同，请停止该生产者，并用新的 transactional.id 启动。
     .note = 用原 id 重启不会清除该状态。
@@ -524,7 +524,7 @@ finding-transaction-without-timeout = 事务 "{ $transaction }" 尚未结束且�
 finding-transaction-without-timeout-advice =
     .warning = 若改为提交，被遗弃的消息也会一并提交。
     .action = 如果其生产者已不存在，请用相同的 transactional.id 启动一个生产者，发送一条消息并 flush，然后调用 abortTransaction()。
-finding-upgrade-hides-offsets = 从 kaas 0.3.7 升级会使消费者组 "{ $group }" 的 Offset 不可见，因为 0.3.63 在 { $target } 中查找它们。
+finding-upgrade-hides-offsets = 升级 kaas 会使消费者组 "{ $group }" 的 Offset 不可见，因为较新的版本在 { $target } 中查找它们。
 finding-upgrade-hides-offsets-advice = { step-stop-for-upgrade }{ step-rename-after-upgrade }{ plan-do-start-consumers }
 
 # The steps of that advice. volume/findings/remedy.rs lists them in the same order.
@@ -538,7 +538,7 @@ step-restart-controller =
     .note = 它协调的消费者组会迁移。这一行会保存 Offset，若有丢失则失败。
 step-unless-failover = 如果控制器在快照之前不到 30 秒才停止，请跳过。
 step-restart-silent-controller =
-    .warning = 如果写入卷曾经失败，请先修复卷并让消费者组重新提交。在此之前，重启 kaas 0.3.7 可能丢失只存在于内存中的 offset。
+    .warning = 如果写入卷曾经失败，请先修复卷并让消费者组重新提交。在此之前，重启可能丢失只存在于内存中的 offset。
     .action = 重启控制器 { $coordinator }。
     .note = 它的消费者组会迁移。这一行会保存 offset，若有丢失则失败。
 step-stop-for-controller =
@@ -615,19 +615,19 @@ step-remove-byte-order-mark = 删除字节顺序标记。
 advice-byte-order-mark = { step-stop-consumers }{ step-save-file }{ step-remove-byte-order-mark }{ step-stop-exposed }{ step-restart-coordinator }{ plan-do-start-consumers }{ step-check-result }
 step-wrap-offsets = 把文件内容包进 {"{"}"offsets":…{"}"}。
 step-stop-hidden =
-    .condition = 如果{ $kaas ->
-        [new] {" "}
-       *[either] 所有 broker 都继续运行 kaas 0.3.7，或者{" "}
+    .condition = 如果{ $escapesFileNames ->
+        [yes] {" "}
+       *[maybe] 所有 broker 都继续运行 kaas 0.3.7，或者{" "}
     }"{ $group }" 是有意删除的，请跳过所有这些步骤。
     .action = 停止 "{ $group }" 的消费者。
 step-rename-offsets =
-    .action = { $kaas ->
-        [new] 把该文件改为新名称。
-       *[either] 所有 broker 都运行 kaas 0.3.63 或更高版本之后，把该文件改为新名称。
+    .action = { $escapesFileNames ->
+        [yes] 把该文件改为新名称。
+       *[maybe] 所有 broker 都运行 kaas 0.3.63 或更高版本之后，把该文件改为新名称。
     }
     .note = 如果该组在此期间已用该名称提交，此命令会失败。这时它可能已跳过记录，请从较早的快照恢复其 Offset。
 step-stop-for-upgrade =
-    .condition = 除非即将从 kaas 0.3.7 升级，否则请跳过所有这些步骤。
+    .condition = 除非即将升级 kaas，否则请跳过所有这些步骤。
     .action = 升级之前，停止 "{ $group }" 的消费者。
 step-rename-after-upgrade =
     .warning = 完成此步之前请保持消费者停止，否则它们会从 auto.offset.reset 开始。
@@ -659,9 +659,9 @@ step-rename-directory-now =
 step-find-members = 找到 "{ $group }" 的消费者。
 step-id-not-empty = 选择一个非空的 group.id。
 step-id-without-slash = 选择一个不含斜杠的 group.id。
-step-id-shorter = { $kaas ->
-    [new] 选择一个更短的 group.id。
-   *[old] 在协调器重启之前，选择一个更短的 group.id。
+step-id-shorter = { $escapesFileNames ->
+    [yes] 选择一个更短的 group.id。
+   *[no] 在协调器重启之前，选择一个更短的 group.id。
 }
 step-switch-id =
     .action = 切换之前，先用新 ID 提交已处理记录的 Offset。
@@ -724,7 +724,7 @@ verdict-worst = { $problem ->
     [ignored-assignment] broker 忽略 assignment.json，消费者组无法故障转移
     [old-assignment] assignment.json 比 broker 正在使用的分配更旧
     [fenced] { $groups }的提交全部失败
-    [hidden-offsets] kaas 0.3.63 找不到 { $groups }的 Offset
+    [hidden-offsets] kaas 找不到 { $groups }的 Offset
     [upgrade] 升级 kaas 会使 { $groups }的 Offset 不可见
     [bad-offsets] kaas 无法加载 { $groups }的 Offset
     [conflicting-pins] 相互冲突的固定条目可能中断 { $groups }
@@ -825,11 +825,11 @@ verdict-counts = { $brokers } 个 broker 中 { $alive } 个存活；{ $groups } 
 }。
 verdict-assignment = 分配 v{ $version }，由 { $broker } 于 { $time } 写入。
 version-known = broker 运行的是 kaas { $version }。
-version-later = broker 运行的是 kaas { $version }，按 0.3.63 判断。
-version-open = 这取决于 kaas 的版本，因此 0.3.7 和 0.3.63 的问题都计算在内。{ $state ->
-    [between] broker 运行的是 { $version }，其行为可能与其中任何一个相同。
+version-later = broker 运行的是 kaas { $tag }，比所有已建模的版本都新，按 { $version } 判断。
+version-contradicted = 按 --kaas-version 给出的 kaas { $version } 判断。这与镜像标签 { $tag } 不符。
+version-open = 这取决于 kaas 的版本，因此从 { $oldest } 到 { $version } 每个版本的问题都计算在内。{ $state ->
+    [between] broker 运行的版本介于两者之间。
     [mixed] 各 broker 运行的版本不同。
-    [later] 文件只表明版本晚于 0.3.7。请用 --kaas-version 或在页面的“诊断”>“快照”中提供版本。
    *[unknown] 请用 --kaas-version 或在页面的“诊断”>“快照”中提供版本。
 }
 verdict-no-assignment = 没有有效的 assignment.json，无法确定协调器。
@@ -843,20 +843,20 @@ verdict-no-file-times = 未检查：冻结的 broker。文件的修改时间缺�
 
 # Why a group is coordinated where it is.
 
-explain-not-stored = 该组的提交会得到确认，但不会被保存：kaas 0.3.7 把组 ID 用作文件名，而{ $reason ->
+explain-not-stored = 该组的提交会得到确认，但不会被保存，前提是 kaas 把组 ID 原样用作文件名，而{ $reason ->
     [nul] 此 ID 含有 NUL 字符
     [long] 此 ID 超过 { $limit } 字节
    *[slash] 此 ID 中的斜杠指向一个 kaas 不会创建的目录
 }。协调器重启或变更后 Offset 即丢失。请改用其他 group.id，并在切换前用新 ID 提交已处理记录的 Offset。
-explain-stored-elsewhere = kaas 0.3.7 把组 ID 用作路径，因此该组的提交会得到确认，但要么不被保存，要么覆盖其他文件。请改用不含斜杠的 group.id，并在切换前用新 ID 提交已处理记录的 Offset。
+explain-stored-elsewhere = 如果 kaas 把组 ID 用作路径，该组的提交会得到确认，但要么不被保存，要么覆盖其他文件。请改用不含斜杠的 group.id，并在切换前用新 ID 提交已处理记录的 Offset。
 explain-refused = 该组的提交会因 INVALID_GROUP_ID 而失败，因为其 id 作为文件名超过 { $limit } 字节。每个 /、% 和 NUL 按三个字节计算。请使用更短的 group.id。
 explain-unknown-group = 卷中没有该组的固定条目或 Offset。请检查拼写：任何 id 都能算出协调器。
 explain-transactional-offsets = 卷中有事务。如果该组通过 sendOffsetsToTransaction() 提交，而事务的协调器是另一个 broker，kaas 会丢失该提交且不报错，该组只是看似空闲。请在每次 commitTransaction() 之后调用 commitSync(offsets)，传入交给 sendOffsetsToTransaction() 的那些 Offset。不带参数的 commitSync() 会提交 poll() 返回的全部记录，随后的崩溃或事务中止会丢失该事务之外的记录。
 explain-idle = 该组最后一次保存提交时的分配为 v{ $version }，当前为 v{ $assignment }。它可能处于空闲状态。
-explain-offsets-not-loaded = { $kaas ->
-    [old] 迁移或协调器重启后，在有成员加入之前 OffsetFetch 返回 -1。在此之前提交或重置 Offset 会抹掉其他所有分区已保存的 Offset。自动提交就可能造成这种情况。
-    [new] 组迁走之后，broker 仍保留其 Offset 缓存。如果该组迁回，在任何成员加入之前提交或重置 Offset，会使其他分区回退到该缓存。
-   *[either] kaas 0.3.7 迁移或重启后，在任何成员加入之前提交或重置 Offset，会抹掉其他所有分区已保存的 Offset。在 0.3.63 中，若该 broker 曾协调过该组，则可能使它们回退。自动提交就可能造成这种情况。
+explain-offsets-not-loaded = { $loadsOnUse ->
+    [no] 迁移或协调器重启后，在有成员加入之前 OffsetFetch 返回 -1。在此之前提交或重置 Offset 会抹掉其他所有分区已保存的 Offset。自动提交就可能造成这种情况。
+    [yes] 组迁走之后，broker 仍保留其 Offset 缓存。如果该组迁回，在任何成员加入之前提交或重置 Offset，会使其他分区回退到该缓存。
+   *[maybe] 迁移或协调器重启后，在任何成员加入之前提交或重置 Offset，可能回退或抹掉其他所有分区已保存的 Offset。自动提交就可能造成这种情况。
 }
 
 # Steps of a plan and what it assumes.
@@ -918,13 +918,13 @@ plan-reason-served = 每一步之后，每个消费者组都有协调器{ $count
     [0] 。
    *[other] ，但有 { $count } 个 broker 宕机或正在排空。
 }
-plan-reason-loss = { $kaas ->
-    [old] 在任何成员加入之前到达新协调器的提交，会抹掉该组的其他 Offset。
-    [new] 在 kaas 0.3.63 中，如果新协调器的缓存已过期，或旧协调器又写入一次，Offset 就会被回退或抹掉。{ $state ->
+plan-reason-loss = { $loadsOnUse ->
+    [no] 在任何成员加入之前到达新协调器的提交，会抹掉该组的其他 Offset。
+    [yes] 如果新协调器的缓存已过期，或旧协调器又写入一次，Offset 就会被回退或抹掉。{ $state ->
         [all] 快照无法排除这两种情况，因此每个迁移的组都有此风险。
        *[some] {""}
     }
-   *[either] 在 kaas 0.3.7 中，在任何成员加入之前到达新协调器的提交，会抹掉该组的其他 Offset。在 0.3.63 中，过期缓存可能回退或抹掉它们。
+   *[maybe] 在任何成员加入之前到达新协调器的提交，可能回退或抹掉该组的其他 Offset。
 }
 plan-reason-transactions = 协调器变更时，未结束的事务也会丢失其 Offset。
 upgrade-warning = 如果这是从 kaas 0.3.7 升级，{ $items } 的 Offset 将不可见。请按快照分析中 upgrade-hides-offsets 的步骤操作。
@@ -1034,10 +1034,10 @@ plan-do-stop-all =
     .note = 下一步可能使任何组重新加载其 Offset，因此 guard 会等到所有组都有 75 秒没有提交。
 step-load-offsets =
     .action = 如果某个组使用 assign()，用此命令加入它一次。
-    .note = { $kaas ->
-    [old] 在有成员加入之前，kaas 不会向这类消费者返回 Offset。
-    [new] 加入会使其协调器重新读取 Offset 文件，以防缓存已过期。
-   *[either] 在有成员加入之前，kaas 0.3.7 不会向这类消费者返回 Offset，而 0.3.63 可能返回过期的 Offset。
+    .note = { $loadsOnUse ->
+    [no] 在有成员加入之前，kaas 不会向这类消费者返回 Offset。
+    [yes] 加入会使其协调器重新读取 Offset 文件，以防缓存已过期。
+   *[maybe] 在有成员加入之前，kaas 可能向这类消费者返回过期的 Offset，或者不返回 Offset。
 }
 plan-do-check-certificate =
     .action = 如果有监听器使用 TLS，请检查每个新 broker 的证书是否与其名称匹配。

@@ -393,7 +393,7 @@ diff-do-start =
     .note = 它们会从这些 Offset 起重复处理所有记录。继续发布之前，请用新的快照重新制定计划，并按其步骤执行。
 diff-left-unknown = 该快照中没有 Offset 的分区可能仍有记录未被读取：{ $items }。
 diff-left-deleted = 已删除主题的 Offset 无法恢复：{ $items }。
-diff-left-unnamed = 以下 Offset 没有恢复文件，因为其文件可能属于两个组中的任何一个：{ $items }。0.3.7 之后的 kaas 会在文件名中对 / 和 % 编码。请提供 kaas 的版本，或与固定了该组的快照比较。
+diff-left-unnamed = 以下 Offset 没有恢复文件，因为其文件可能属于两个组中的任何一个：{ $items }。较新版本的 kaas 会在文件名中对 / 和 % 编码。请提供 kaas 的版本，或与固定了该组的快照比较。
 diff-restore-unsound = 有快照已损坏，或两份快照的顺序颠倒，因此丢失的 Offset 可能比显示的更多。
 diff-restore-impossible = 这些快照无法恢复任何已丢失的内容。
 diff-restore-written = { $count ->
@@ -409,7 +409,7 @@ diff-do-restore =
 diff-do-edit = 如果主题被重建过，请先把 CSV 文件中该主题的 Offset 改为 0。
 diff-do-check =
     .action = 在新快照中检查 Offset 文件。
-    .note = kaas 可能对未存储的提交报告成功：0.3.7 是在写入失败时，0.3.63 是在提交与其过期缓存相同时。
+    .note = kaas 可能对未存储的提交报告成功，例如提交与其过期缓存相同时。
 diff-gate-passed = --fail-on { $conditions } 未发现问题
 diff-gate-unknown = 输入缺少 --fail-on { $conditions } 所需的信息
 diff-gate-failed = { $items } 的{ $trend ->
@@ -943,10 +943,10 @@ worse-do-next-block =
     .action = 将 nextBlock 设为远大于 { $high } 的 1000 的倍数。
     .note = 然后立即继续下一步，因为 { $broker } 每分配一个新区块都会覆盖该文件。
 worse-silent-groups = { $items } 已停止提交。卷无法说明是否有记录在等待。
-worse-idle-moves = { $items } 已迁移到另一个协调器，且没有新的提交。{ $kaas ->
-    [old] 在有成员加入之前，OffsetFetch 返回 -1，重置 Offset 会抹掉其他分区的 Offset。
-    [new] 如果该 broker 的缓存已过期，在有成员加入之前重置 Offset 会使其他分区回退。
-   *[either] 在有成员加入之前重置 Offset，在 kaas 0.3.7 中会抹掉其他分区的 Offset，在 0.3.63 中可能使它们回退。
+worse-idle-moves = { $items } 已迁移到另一个协调器，且没有新的提交。{ $loadsOnUse ->
+    [no] 在有成员加入之前，OffsetFetch 返回 -1，重置 Offset 会抹掉其他分区的 Offset。
+    [yes] 如果该 broker 的缓存已过期，在有成员加入之前重置 Offset 会使其他分区回退。
+   *[maybe] 在有成员加入之前重置 Offset，可能回退或抹掉其他分区的 Offset。
 }
 worse-added-partitions = { $items } 开始在新的分区中提交；若 auto.offset.reset=latest，可能已跳过其中最早的记录。
 worse-streams-stopped = Streams 应用 "{ $group }" 已停止
@@ -1032,9 +1032,9 @@ guard-one-broker = 如果该步骤停止了{ $exec ->
     [0] 唯一引导地址上的 broker，在它恢复之前将无法获取快照。请给 --bootstrap-server 提供多个 broker
    *[other] {" "}--exec 或唯一引导地址所指向的 broker，在它恢复之前将无法获取快照。请使用其他主机和多个地址
 }。
-guard-stop-consumers = 请停止以下组的消费者，因为迁移可能{ $kaas ->
-    [old] 抹掉
-   *[either] 回退或抹掉
+guard-stop-consumers = 请停止以下组的消费者，因为迁移可能{ $loadsOnUse ->
+    [no] 抹掉
+   *[maybe] 回退或抹掉
 }其 Offset：{ $items }。{ $why ->
     [chart] 无法确认该 chart 就是已安装的版本，因此它可能替换所有 Pod。
     [unknown] 无法得知该命令会迁移哪些组，因此所有组都计算在内。

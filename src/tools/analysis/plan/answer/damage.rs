@@ -6,6 +6,7 @@ use orrery_model::base::collect::Collect;
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::first_few;
+use orrery_model::protocol::version::Behaviour;
 
 use crate::keys;
 use crate::problem::{Problem, Standing};
@@ -35,7 +36,7 @@ impl Damage {
             ))
         });
         Self {
-            is_silent: !version.surely(|kaas| kaas.loads_on_use)
+            is_silent: !version.surely(Behaviour::LoadsOnUse)
                 || offsets.iter().any(|one| one.kind != OFFSETS_FILE_REFUSED),
             offsets: Vec::from_iter(fixes.into_map()),
             brokers: Vec::from_iter(

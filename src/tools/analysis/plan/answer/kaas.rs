@@ -8,6 +8,7 @@ use orrery_measure::plan::{Change, Plan, ShutdownMode};
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Message;
+use orrery_model::protocol::version::Behaviour;
 use orrery_model::sim::Progress;
 
 use super::advice::scaled_to;
@@ -91,8 +92,9 @@ impl<'a> PlanInputs<'a> {
             && !assessment.can_proceed()
             && damage.offsets.is_empty()
         {
-            let risk = Message::new(keys::PLAN_OFFSETS_CAN_BE_LOST);
-            answer.notes.push(risk.with("kaas", version.variant()));
+            answer
+                .notes
+                .push(version.select(Behaviour::LoadsOnUse, keys::PLAN_OFFSETS_CAN_BE_LOST));
         }
         if plan.bill.recovery_seconds > 0 {
             let list =
@@ -106,15 +108,17 @@ impl<'a> PlanInputs<'a> {
             (self.start.problems.iter()).filter(|one| one.kind == registry::UPGRADE_HIDES_OFFSETS);
         let hidden = hidden.filter_map(Problem::group).filter(|_| facts.has_restart);
         answer.limits.extend(upgrade_warning(hidden));
-        let matters = assessment.foreseen.iter().any(|one| one.kind.depends_on_version());
-        answer.limits.extend(version::limit(version, matters));
+        let doubt = version::limit(version, assessment.foreseen.iter().map(|one| one.kind));
+        // A doubt names the releases itself.
+        answer.release = doubt.is_none().then(|| version.simulated());
+        answer.limits.extend(doubt);
         judged
     }
 
     /// The groups that can lose offsets in a move. It passes if all of them are stopped.
     fn risks(&self, plan: &Plan, facts: &Facts) -> Vec<Problem> {
         // No file shows the commits that kaas fails to store. A release that refuses them has none to lose.
-        let refuses = self.start.version.surely(|kaas| kaas.writes_first);
+        let refuses = self.start.version.surely(Behaviour::WritesFirst);
         let unstored = self
             .start
             .problems
@@ -240,7 +244,7 @@ impl<'a> PlanInputs<'a> {
         let adds_broker = facts.step_kinds.iter().any(|kind| matches!(kind, StepKind::Add));
         let steps = [step].into_iter().chain(adds_broker.then_some(Remedy::CheckCertificate));
         if facts.exposed.is_empty() && self.awaited(plan, facts).next().is_none() {
-            let is_loaded = plan.has_one_broker() && version.surely(|kaas| kaas.loads_on_use);
+            let is_loaded = plan.has_one_broker() && version.surely(Behaviour::LoadsOnUse);
             let join = (plan.moves > 0 && !is_loaded).then_some(Remedy::LoadOffsets(version));
             return steps.chain(join).collect();
         }

@@ -12,6 +12,7 @@ use orrery_measure::answer::{Answer, GateStatus, Harm, Stage, Tone, Urgency, sen
 use orrery_measure::plan::Plan;
 use orrery_model::base::collect::grouped;
 use orrery_model::base::messages::Message;
+use orrery_model::protocol::version::Behaviour;
 
 use self::obstacle::Obstacle;
 use super::Forecast;
@@ -285,7 +286,7 @@ impl Assessment<'_> {
             self.procedure.iter().filter(|one| matches!(one, Remedy::Restart { .. })).cloned();
         let steps = match self.facts.system {
             System::Kafka => self.procedure.clone(),
-            System::Kaas if self.version.surely(|kaas| kaas.loads_on_use) => self.procedure.clone(),
+            System::Kaas if self.version.surely(Behaviour::LoadsOnUse) => self.procedure.clone(),
             // The new process has loaded no group, like the new coordinator after a move.
             System::Kaas => [Remedy::StopAllConsumers]
                 .into_iter()

@@ -56,7 +56,7 @@ impl KafkaPlanner<'_> {
         }));
         let lacks = |kind| existing.iter().any(|one| one.kind == kind);
         let assessment = Assessment {
-            version: RunningVersion::Unknown,
+            version: RunningVersion::ANY,
             plan,
             facts,
             foreseen,

@@ -1,7 +1,7 @@
 //! Finds the facts of the verdict on a volume.
 
 use orrery_input::copy::Extras;
-use orrery_input::volume::{Gap, RunningVersion, Volume};
+use orrery_input::volume::{Gap, Volume};
 use orrery_measure::answer::{GateStatus, counted};
 use orrery_model::base::cast::u32_of;
 use orrery_model::kaas::assignment::Health;
@@ -70,12 +70,8 @@ pub(super) fn assess(
         Some(view) => summary.extend(overview(view, totals, missing.len())),
         None => summary.push(Line::NoAssignment),
     }
-    if let RunningVersion::Known(known) = volume.version {
-        summary.push(Line::Version(known));
-    }
-    let matters =
-        (findings.built.iter()).any(|one| one.kind.matters() && one.kind.depends_on_version());
-    summary.extend(version::limit(volume.version, matters).map(Line::AssumedVersion));
+    let doubt = version::limit(volume.version, findings.built.iter().map(|one| one.kind));
+    summary.extend(doubt.map(Line::AssumedVersion).or(volume.version.tag().map(Line::Version)));
     if !removed.is_empty() {
         summary.push(Line::RemovedBrokers(removed));
     }

@@ -1,4 +1,4 @@
-//! What an engineer has of an incident: two snapshots, and log lines in the words of kaas 0.3.63 and of the Java consumer.
+//! What an engineer has of an incident: two snapshots, and log lines in the words of kaas and of the Java consumer.
 
 use std::collections::BTreeSet;
 
@@ -6,10 +6,11 @@ use orrery_model::base::duration::Clock;
 use orrery_model::base::messages::{Locale, Message};
 use orrery_model::base::time::Millis;
 use orrery_model::protocol::event::{Event, EventKind};
+use orrery_model::protocol::version::Version;
 use orrery_scenario::Playback;
 use orrery_snapshot::VolumeSnapshot;
 
-use super::incident::{EARLIER, GROUP, OFFSETS_FILE, VERSION};
+use super::incident::{EARLIER, GROUP, OFFSETS_FILE};
 use crate::drill::Observation;
 use crate::keys;
 
@@ -96,7 +97,7 @@ fn brokers(playback: &Playback) -> Option<Rows> {
             broker.id.to_string(),
             broker.health.as_str().to_owned(),
             pod.to_owned(),
-            format!("{}-preview", VERSION.as_str()),
+            format!("{}-preview", Version::default().as_str()),
         ]
     });
     Some(rows.collect())

@@ -11,7 +11,6 @@ use super::KaasCause;
 use crate::keys;
 
 /// The release of kaas that every incident has.
-pub(super) const VERSION: Version = Version::V0_3_63;
 /// The hash puts it on `kaas-1`.
 pub(super) const GROUP: &str = "billing";
 pub(super) const OFFSETS_FILE: &str = "__consumer_offsets/billing.json";
@@ -113,7 +112,7 @@ pub(super) fn file(steps: &[Value], end: Millis) -> Value {
     let last = json!({"at": end, "expectClient": "search-1", "is": {}});
     let steps = [steps, &[last]].concat();
     json!({
-        "scenario": 1, "name": "kaas-drill", "title": "A drill on kaas", "flavor": "kaas", "version": VERSION, "failover": "auto",
+        "scenario": 1, "name": "kaas-drill", "title": "A drill on kaas", "flavor": "kaas", "version": Version::default(), "failover": "auto",
         "seed": SEED, "topics": {TOPIC: PARTITIONS}, "steps": steps,
     })
 }

@@ -15,7 +15,7 @@ use orrery_scenario::{Flavor, Playback};
 use orrery_snapshot::Check;
 use strum::VariantArray;
 
-use self::incident::{EARLIER, GROUP, Incident, TOPIC, VERSION};
+use self::incident::{EARLIER, GROUP, Incident, TOPIC};
 pub use self::outcome::DrillOutcome;
 pub use self::repair::DrillAction;
 use super::{Observation, system_name};
@@ -82,7 +82,7 @@ impl KaasDrill {
         Message::new(keys::DRILL_BRIEFING)
             .with("group", GROUP)
             .with("topic", TOPIC)
-            .with("system", system_name(Flavor::Kaas, VERSION))
+            .with("system", system_name(Flavor::Kaas))
             .with("alert", vec![Message::new(self.incident.alert)])
     }
 

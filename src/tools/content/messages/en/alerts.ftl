@@ -1,7 +1,7 @@
 # The Prometheus alerts of kaas' Helm chart (prometheusrule.yaml at 44f5471 and 3796fecc). Thresholds are the chart's defaults.
 
 alert-kaas-byte-opacity-violated-title = A broker decoded a record or re-encoded a batch
-alert-kaas-byte-opacity-violated-explanation = kaas passes record batches through unchanged. This alert fires if a broker has reported decoding a record or re-encoding a batch in the last 5 minutes. No production code in kaas 0.3.7 reports either, so the broker probably runs another build. The chart of 0.3.63 no longer has this alert. The alert does not concern group membership or committed offsets.
+alert-kaas-byte-opacity-violated-explanation = kaas passes record batches through unchanged. This alert fires if a broker has reported decoding a record or re-encoding a batch in the last 5 minutes. No production code in kaas reports either, so the broker probably runs another build. Only older charts have this alert. The alert does not concern group membership or committed offsets.
 alert-kaas-byte-opacity-violated-check = Run `kubectl logs "${"{POD:?}"}" -c broker | grep 'byte-opacity tripwire'`.
 
 alert-kaas-self-fencing-title = A broker rejects writes because it gets no heartbeats from the controller
@@ -21,7 +21,7 @@ alert-kaas-broker-count-mismatch-explanation = For 5 minutes, `assignment.json` 
 alert-kaas-broker-count-mismatch-check = Run `kubectl exec "${"{POD:?}"}" -c broker -- cat /data/__cluster/assignment.json` and compare the alive `brokers` with those in `partitions`. The metric `kaas_assignment_version` shows which version each broker has loaded.
 
 alert-kaas-assignment-file-write-failing-title = The controller cannot write assignment.json
-alert-kaas-assignment-file-write-failing-explanation = A write of `assignment.json` failed in the last 5 minutes; the alert fires after 2 minutes. Brokers keep the previous assignment, so the groups of a failed broker get no new coordinator. Offsets files are on the same volume. If they cannot be written either, kaas 0.3.63 refuses commits. kaas 0.3.7 reports them as successful, and loses them when the group moves or its coordinator restarts.
+alert-kaas-assignment-file-write-failing-explanation = A write of `assignment.json` failed in the last 5 minutes; the alert fires after 2 minutes. Brokers keep the previous assignment, so the groups of a failed broker get no new coordinator. Offsets files are on the same volume. If they cannot be written either, kaas refuses commits. An older release reports them as successful, and loses them when the group moves or its coordinator restarts.
 alert-kaas-assignment-file-write-failing-check = Run `kubectl logs "${"{CONTROLLER_POD:?}"}" -c broker | grep -E 'assignment (update|write) failed'` for the error, and `kubectl exec "${"{CONTROLLER_POD:?}"}" -c broker -- df /data/__cluster` for the free space.
 
 alert-kaas-assignment-file-size-approaching-cap-title = assignment.json is larger than 512 KiB
@@ -29,5 +29,5 @@ alert-kaas-assignment-file-size-approaching-cap-explanation = The file has been 
 alert-kaas-assignment-file-size-approaching-cap-check = Run `kubectl exec "${"{POD:?}"}" -c broker -- cat /data/__cluster/assignment.json | jq '.partitions, .consumerGroups | length'` to count the partitions and the pinned groups.
 
 alert-kaas-heartbeat-rtt-high-title = Heartbeats between the brokers and the controller are slow
-alert-kaas-heartbeat-rtt-high-explanation = The 99th percentile of the heartbeat round-trip time has been above 0.5 s for 5 minutes. These are not consumer heartbeats. A broker rejects Produce after 3 s without a heartbeat, and its groups move if the controller no longer counts it as alive. kaas 0.3.7 never records this metric, so the alert cannot fire there, however slow the heartbeats are. The chart of 0.3.63 no longer has this alert.
+alert-kaas-heartbeat-rtt-high-explanation = The 99th percentile of the heartbeat round-trip time has been above 0.5 s for 5 minutes. These are not consumer heartbeats. A broker rejects Produce after 3 s without a heartbeat, and its groups move if the controller no longer counts it as alive. Only older charts have this alert, and their brokers may never record this metric. The alert then cannot fire, however slow the heartbeats are.
 alert-kaas-heartbeat-rtt-high-check = Run `kubectl logs "${"{CONTROLLER_POD:?}"}" -c broker | grep 'broker set changed'`. Changes without a restart mean that the controller is losing and regaining brokers.

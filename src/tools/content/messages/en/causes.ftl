@@ -78,8 +78,8 @@ kaas-drill-sign = { $cause ->
     [broker-not-ready] A frozen broker is listed as alive while its pod is not Ready, and all of its groups stop committing together.
     [entry-names-dead-broker] Such a group is pinned, and assignment.json lists its coordinator as dead.
     [kaas-no-current-controller] A controller that loses its Lease logs “abdicating”, and each successor raises the epoch.
-    [offset-lost] The group has returned to a broker that did not restart, whose stale cache lacks a partition. The file is valid but lacks it too, and a consumer logs “Found no committed offset”. In kaas 0.3.7, any move can do this.
-    [offsets-file-refused] A damaged offsets file is not valid JSON, and the coordinator logs “could not load group file”. kaas 0.3.7 logs nothing, and starts the group without offsets.
+    [offset-lost] The group has returned to a broker that did not restart, whose stale cache lacks a partition. The file is valid but lacks it too, and a consumer logs “Found no committed offset”.
+    [offsets-file-refused] A damaged offsets file is not valid JSON, and the coordinator logs “could not load group file”.
     [poll-timeout] A consumer that polls too late logs “consumer poll timeout has expired”.
    *[transaction-group-elsewhere] Only an application with transactions can lose their offsets. Its offsets file stands still, and it logs no trouble with its coordinator.
 }
@@ -100,7 +100,7 @@ kaas-drill-unreadable = No offsets were committed, because the coordinator canno
 kaas-drill-pod-pending = Deleting the pod did nothing, because the node of that broker is down.
 kaas-drill-cached = Putting the file back recovers nothing while the coordinator has the group in its cache, because its next commit overwrites the file.
 kaas-drill-same-coordinator = A new assignment does not help here, because it keeps a group on a broker that is listed as alive.
-kaas-drill-risky-move = The group was moved while its consumers ran. A stale cache at the new coordinator can then rewind or erase offsets, and no snapshot shows caches, so stop the consumers first. In kaas 0.3.7, any move can erase offsets.
+kaas-drill-risky-move = The group was moved while its consumers ran. A stale cache at the new coordinator can then rewind or erase offsets, and no snapshot shows caches, so stop the consumers first.
 kaas-drill-not-modelled = The model has no Kubernetes API, so it cannot run that repair. It assumes that the controller keeps its Lease from then on.
 kaas-drill-solved = Solved: the group commits, and no record stays skipped.
 kaas-drill-unsolved = Not solved.

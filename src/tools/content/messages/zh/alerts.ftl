@@ -1,7 +1,7 @@
 # The Prometheus alerts of kaas' Helm chart (prometheusrule.yaml at 44f5471). Thresholds are the chart's defaults.
 
 alert-kaas-byte-opacity-violated-title = broker 解码了记录或重新编码了批次
-alert-kaas-byte-opacity-violated-explanation = kaas 原样传递记录批次。如果某个 broker 在最近 5 分钟内报告解码了记录或重新编码了批次，就会触发此告警。kaas 0.3.7 的生产代码不会报告这两种情况，因此该 broker 很可能运行的是其他构建。0.3.63 的 chart 已没有此告警。此告警与组成员和已提交的 Offset 无关。
+alert-kaas-byte-opacity-violated-explanation = kaas 原样传递记录批次。如果某个 broker 在最近 5 分钟内报告解码了记录或重新编码了批次，就会触发此告警。kaas 的生产代码不会报告这两种情况，因此该 broker 很可能运行的是其他构建。只有较旧的 chart 才有此告警。此告警与组成员和已提交的 Offset 无关。
 alert-kaas-byte-opacity-violated-check = 运行 `kubectl logs "${"{POD:?}"}" -c broker | grep 'byte-opacity tripwire'`。
 
 alert-kaas-self-fencing-title = broker 收不到控制器的心跳，因而拒绝写入
@@ -21,7 +21,7 @@ alert-kaas-broker-count-mismatch-explanation = `assignment.json` 中存活的 br
 alert-kaas-broker-count-mismatch-check = 运行 `kubectl exec "${"{POD:?}"}" -c broker -- cat /data/__cluster/assignment.json`，比较 `brokers` 中存活的 broker 与 `partitions` 中出现的 broker。指标 `kaas_assignment_version` 给出各 broker 已加载的版本。
 
 alert-kaas-assignment-file-write-failing-title = 控制器无法写入 assignment.json
-alert-kaas-assignment-file-write-failing-explanation = 最近 5 分钟内有一次 `assignment.json` 写入失败；告警在 2 分钟后触发。broker 沿用之前的分配，因此故障 broker 的组得不到新的协调器。Offset 文件位于同一个卷上。如果它们也无法写入，kaas 0.3.63 会拒绝提交。kaas 0.3.7 仍会报告提交成功，而这些提交会在组迁移或协调器重启时丢失。
+alert-kaas-assignment-file-write-failing-explanation = 最近 5 分钟内有一次 `assignment.json` 写入失败；告警在 2 分钟后触发。broker 沿用之前的分配，因此故障 broker 的组得不到新的协调器。Offset 文件位于同一个卷上。如果它们也无法写入，kaas 会拒绝提交。较旧的版本仍会报告提交成功，而这些提交会在组迁移或协调器重启时丢失。
 alert-kaas-assignment-file-write-failing-check = 运行 `kubectl logs "${"{CONTROLLER_POD:?}"}" -c broker | grep -E 'assignment (update|write) failed'` 查看错误，运行 `kubectl exec "${"{CONTROLLER_POD:?}"}" -c broker -- df /data/__cluster` 查看剩余空间。
 
 alert-kaas-assignment-file-size-approaching-cap-title = assignment.json 超过 512 KiB
@@ -29,5 +29,5 @@ alert-kaas-assignment-file-size-approaching-cap-explanation = 该文件超过 51
 alert-kaas-assignment-file-size-approaching-cap-check = 运行 `kubectl exec "${"{POD:?}"}" -c broker -- cat /data/__cluster/assignment.json | jq '.partitions, .consumerGroups | length'`，统计分区数和固定的组数。
 
 alert-kaas-heartbeat-rtt-high-title = broker 与控制器之间的心跳缓慢
-alert-kaas-heartbeat-rtt-high-explanation = 心跳往返时间的第 99 百分位数超过 0.5 秒已有 5 分钟。这不是消费者的心跳。broker 在 3 秒没有心跳后会拒绝 Produce；如果控制器不再认为它存活，它的消费者组就会迁移。kaas 0.3.7 从不记录该指标，因此无论心跳多慢，此告警在该版本上都不会触发。0.3.63 的 chart 已没有此告警。
+alert-kaas-heartbeat-rtt-high-explanation = 心跳往返时间的第 99 百分位数超过 0.5 秒已有 5 分钟。这不是消费者的心跳。broker 在 3 秒没有心跳后会拒绝 Produce；如果控制器不再认为它存活，它的消费者组就会迁移。只有较旧的 chart 才有此告警，而其 broker 可能从不记录该指标。此时无论心跳多慢，告警都不会触发。
 alert-kaas-heartbeat-rtt-high-check = 运行 `kubectl logs "${"{CONTROLLER_POD:?}"}" -c broker | grep 'broker set changed'`。没有重启却出现变化，说明控制器与 broker 的联系时断时续。

@@ -78,8 +78,8 @@ kaas-drill-sign = { $cause ->
     [broker-not-ready] 卡死的 broker 被列为存活，其 Pod 却未就绪，它的所有组同时停止提交。
     [entry-names-dead-broker] 这样的组已被固定，而 assignment.json 把它的协调器列为宕机。
     [kaas-no-current-controller] 丢失 Lease 的控制器会记录 “abdicating”，每个继任者都会增大 epoch。
-    [offset-lost] 该组回到了一个没有重启过的 broker，其过期缓存缺少某个分区。文件仍然有效但也缺少该分区，消费者会记录 “Found no committed offset”。在 kaas 0.3.7 中，任何一次迁移都可能如此。
-    [offsets-file-refused] 损坏的 Offset 文件不是有效的 JSON，协调器会记录 “could not load group file”。kaas 0.3.7 不记录任何日志，并让该组在没有 Offset 的情况下启动。
+    [offset-lost] 该组回到了一个没有重启过的 broker，其过期缓存缺少某个分区。文件仍然有效但也缺少该分区，消费者会记录 “Found no committed offset”。
+    [offsets-file-refused] 损坏的 Offset 文件不是有效的 JSON，协调器会记录 “could not load group file”。
     [poll-timeout] poll 过晚的消费者会记录 “consumer poll timeout has expired”。
    *[transaction-group-elsewhere] 只有使用事务的应用才会丢失事务中的 Offset。它的 Offset 文件停滞不变，日志中却没有协调器方面的问题。
 }
@@ -100,7 +100,7 @@ kaas-drill-unreadable = 没有提交任何 Offset，因为协调器无法读取�
 kaas-drill-pod-pending = 删除 Pod 没有效果，因为该 broker 所在的节点已宕机。
 kaas-drill-cached = 只要协调器的缓存中还有该组，放回文件就恢复不了任何内容，因为它的下一次提交会覆盖该文件。
 kaas-drill-same-coordinator = 新的分配在这里没有帮助，因为它会让组留在被列为存活的 broker 上。
-kaas-drill-risky-move = 该组在消费者运行时被迁移。如果新协调器持有过期缓存，就可能回退或抹掉 Offset，而快照无法显示缓存，因此应先停止消费者。在 kaas 0.3.7 中，任何一次迁移都可能抹掉 Offset。
+kaas-drill-risky-move = 该组在消费者运行时被迁移。如果新协调器持有过期缓存，就可能回退或抹掉 Offset，而快照无法显示缓存，因此应先停止消费者。
 kaas-drill-not-modelled = 模型中没有 Kubernetes API，无法执行这项修复。它假定此后控制器一直持有 Lease。
 kaas-drill-solved = 已解决：该组正在提交，也没有记录仍被跳过。
 kaas-drill-unsolved = 尚未解决。

@@ -111,7 +111,7 @@ member-churn-advice-unreleased = Static members do not help against crashes: a r
 
 coordinator-moved-title = The coordinator moved to another broker
 coordinator-moved-repair = Check why the coordinator moved
-coordinator-moved-explanation = A broker stopped, crashed or returned, and another one now coordinates the group. Commits fail until the consumers find it. Kafka keeps the members and the committed offsets. On kaas all consumers get `UNKNOWN_MEMBER_ID` and rejoin, and a commit that arrives before the first JoinGroup can lose the offsets of the other partitions. kaas 0.3.7 erases them. kaas 0.3.63 rewinds or erases them if the new coordinator has a stale cache, because it has served the group since it started.
+coordinator-moved-explanation = A broker stopped, crashed or returned, and another one now coordinates the group. Commits fail until the consumers find it. Kafka keeps the members and the committed offsets. On kaas all consumers get `UNKNOWN_MEMBER_ID` and rejoin, and a commit that arrives before the first JoinGroup can rewind or erase the offsets of the other partitions.
 coordinator-moved-confirmation = The previous coordinator's log shows why it stopped. { $java ->
     [no] { $library ->
         [librdkafka] With `debug=cgrp`, the consumer's log names both brokers in `changing coordinator`.
@@ -197,7 +197,7 @@ coordinator-unavailable-advice-absent =
     .action = If one client stayed without a coordinator while others of the cluster committed, take a dump of its threads the next time, and upgrade it.
     .note = A restart makes it look for its coordinator, and repeats the records since its last commit.
 coordinator-unavailable-advice-volume =
-    .warning = Do not restart brokers until the groups have committed again. On kaas 0.3.7 their latest offsets may exist only in memory.
+    .warning = Do not restart brokers until the groups have committed again. On older releases of kaas, their latest offsets may exist only in memory.
     .action = Check the free space, inodes, mount and permissions of the volume to which the controller writes assignment.json.
 coordinator-unavailable-advice-api =
     .warning = Do not restart brokers while the Lease keeps changing hands. Each new controller can move groups, and a move can lose committed offsets.
@@ -206,7 +206,7 @@ coordinator-unavailable-advice-recompute =
     .action = Wait until the volume takes writes again.
     .note = kaas does not retry a failed update, so the next steps are needed even then.
 coordinator-unavailable-advice-controller =
-    .warning = If writes to the volume have failed too, repair it and let the groups commit again first. Until then, a restart repeats records, and on kaas 0.3.7 it can lose confirmed offsets that exist only in memory.
+    .warning = If writes to the volume have failed too, repair it and let the groups commit again first. Until then, a restart repeats records, and on older releases of kaas it can lose confirmed offsets that exist only in memory.
     .action = Check that the controller has not restarted since it logged “heartbeat gRPC server exited”.
     .note = It sends no heartbeats until it has restarted. The next steps are only for that case.
 coordinator-unavailable-advice-listed = Check in a new snapshot that every broker is listed as alive.
@@ -249,7 +249,7 @@ rebalance-timeout-advice-aiokafka =
 
 coordinator-loading-title = The coordinator is still loading the group
 coordinator-loading-repair = Let the coordinator finish loading
-coordinator-loading-explanation = A new coordinator reads its whole partition of `__consumer_offsets` before it accepts joins and commits. This takes long if the partition is large, usually because log compaction has stopped. kaas has no such load: 0.3.63 gives this error if it cannot read the group's offsets file, which `offsets-file-refused` explains.
+coordinator-loading-explanation = A new coordinator reads its whole partition of `__consumer_offsets` before it accepts joins and commits. This takes long if the partition is large, usually because log compaction has stopped. kaas has no such load. It gives this error if it cannot read the group's offsets file, which `offsets-file-refused` explains.
 coordinator-loading-confirmation = The new coordinator's log gives the duration in `Finished loading`. Its `log-cleaner.log` shows whether compaction runs.
 coordinator-loading-advice-wait =
     .action = If a load is in progress, wait for `Finished loading`.
@@ -360,11 +360,11 @@ protocol-mismatch-advice-old =
 protocol-mismatch-advice-assign-call = In rebalance callbacks, call `incremental_assign` and `incremental_unassign` with `cooperative-sticky` or `group.protocol=consumer`, and `assign` and `unassign` with an eager assignor.
 protocol-mismatch-advice-malformed = If the client cannot parse a response, check the port, the TLS and SASL settings, and any proxy.
 protocol-mismatch-advice-try-java = If those are right, try the Java client against the same broker.
-protocol-mismatch-advice-malformed-kaas = On kaas 0.3.7, use the Java client or upgrade kaas: librdkafka and kafkajs cannot parse that release's responses to older request versions.
+protocol-mismatch-advice-malformed-kaas = Use the Java client, or upgrade to kaas 0.3.17 or later. Before that, librdkafka and kafkajs cannot parse its responses to older request versions.
 
 not-authorized-title = The client is not authorized for the group or a topic
 not-authorized-repair = Correct the client's login or ACLs
-not-authorized-explanation = The consumer's principal lacks the Read permission on the group or on a topic. It needs both. kaas 0.3.63 checks the permissions on groups and 0.3.7 does not, so an upgrade can cause this.
+not-authorized-explanation = The consumer's principal lacks the Read permission on the group or on a topic. It needs both. Older releases of kaas do not check the permissions on groups, so an upgrade can cause this.
 not-authorized-confirmation = On Kafka, the broker's authorizer log names the denied principal. To list the group's ACLs, run `{ $bin }kafka-acls{ $sh } { $connection } --list --group { $group } --resource-pattern-type match`.
 not-authorized-confirmation-topic = On Kafka, the broker's authorizer log names the denied principal. To list the topic's ACLs, run `{ $bin }kafka-acls{ $sh } { $connection } --list --topic { $topic } --resource-pattern-type match`.
 not-authorized-advice-acl = Check the group id for a typo.
@@ -379,7 +379,7 @@ not-authorized-advice-grant-topic =
     .note = If the topic had no ACL and `allow.everyone.if.no.acl.found` is on, this locks out other principals.
 not-authorized-advice-task = A sink connector's group is `connect-NAME`. Its credentials come from the `consumer.` and `consumer.override.` settings, not from the worker's own.
 not-authorized-advice-streams = The group id is the `application.id`.
-not-authorized-advice-kaas = With ACLs on kaas 0.3.63, admin tools need permissions on the group too: Describe to show it, Read to reset its offsets, and Delete to delete it or its offsets.
+not-authorized-advice-kaas = With ACLs on kaas, admin tools need permissions on the group too: Describe to show it, Read to reset its offsets, and Delete to delete it or its offsets.
 
 invalid-session-timeout-title = The session timeout is outside the broker's range
 invalid-session-timeout-repair = Bring the session timeout into the broker's range
@@ -827,7 +827,7 @@ advice-reset-to-first =
     .action = To read the skipped records, reset the affected partitions to their first offsets.
     .note = All records already read from them are repeated.
 advice-reset-on-kaas =
-    .warning = A reset on kaas can rewind or erase the offsets of the partitions that it leaves out; 0.3.63 does so only from a stale cache.
+    .warning = A reset on kaas can rewind or erase the offsets of the partitions that it leaves out.
     .action = Save the group's offsets file, and list every partition in a file as `TOPIC,PARTITION,OFFSET`.
     .note = Give the partitions that should not move their current offsets.
 advice-reset-save =

@@ -3,7 +3,7 @@
 ## What a replay assumes
 
 assume-kafka = The brokers run Apache Kafka.
-assume-kaas = The brokers run kaas.
+assume-kaas = The brokers run kaas { $version }.
 assume-classic = The group uses the classic protocol.
 assume-java = The consumers behave like the Java client, the only one that is simulated.
 assume-size = Brokers: 3. Consumers: { $members }. Partitions: { $partitions }.

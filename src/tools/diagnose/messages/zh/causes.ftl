@@ -111,7 +111,7 @@ member-churn-advice-unreleased = 静态成员无法应对崩溃：旧会话过�
 
 coordinator-moved-title = 协调器迁移到了另一个 broker
 coordinator-moved-repair = 检查协调器迁移的原因
-coordinator-moved-explanation = 某个 broker 停止、崩溃或恢复，该组改由另一个 broker 协调。消费者找到它之前，提交会失败。Kafka 会保留成员和已提交的 Offset。在 kaas 上，所有消费者都会收到 `UNKNOWN_MEMBER_ID` 并重新加入，而先于第一个 JoinGroup 到达的提交可能使其他分区的 Offset 丢失。kaas 0.3.7 会抹掉它们。如果新协调器启动后服务过该组、因而持有过期缓存，kaas 0.3.63 会回退或抹掉它们。
+coordinator-moved-explanation = 某个 broker 停止、崩溃或恢复，该组改由另一个 broker 协调。消费者找到它之前，提交会失败。Kafka 会保留成员和已提交的 Offset。在 kaas 上，所有消费者都会收到 `UNKNOWN_MEMBER_ID` 并重新加入，而先于第一个 JoinGroup 到达的提交可能回退或抹掉其他分区的 Offset。
 coordinator-moved-confirmation = 原协调器的日志会显示它为何停止。{ $java ->
     [no] { $library ->
         [librdkafka] 设置 `debug=cgrp` 后，消费者日志中的 `changing coordinator` 会给出两个 broker。
@@ -197,7 +197,7 @@ coordinator-unavailable-advice-absent =
     .action = 如果只有一个客户端长时间没有协调器，而集群中的其他客户端都在提交，请在下次发生时转储其线程，并升级它。
     .note = 重启会让它重新查找协调器，并重复处理上次提交之后的记录。
 coordinator-unavailable-advice-volume =
-    .warning = 在各组重新提交之前不要重启 broker。在 kaas 0.3.7 上，最新的 Offset 可能只存在于内存中。
+    .warning = 在各组重新提交之前不要重启 broker。在较旧版本的 kaas 上，最新的 Offset 可能只存在于内存中。
     .action = 检查控制器写入 assignment.json 所在卷的剩余空间、inode、挂载和权限。
 coordinator-unavailable-advice-api =
     .warning = Lease 不断易主期间不要重启 broker。每个新控制器都可能迁移消费者组，而迁移可能丢失已提交的 Offset。
@@ -206,7 +206,7 @@ coordinator-unavailable-advice-recompute =
     .action = 等待卷恢复写入。
     .note = kaas 不会重试失败的更新，因此即使恢复了也需要执行接下来的步骤。
 coordinator-unavailable-advice-controller =
-    .warning = 如果对卷的写入也失败过，请先修复卷，并让各组再次提交。在此之前，重启会造成记录重复；在 kaas 0.3.7 上还可能丢失已确认但只存在于内存中的 Offset。
+    .warning = 如果对卷的写入也失败过，请先修复卷，并让各组再次提交。在此之前，重启会造成记录重复；在较旧版本的 kaas 上还可能丢失已确认但只存在于内存中的 Offset。
     .action = 确认控制器在记录“heartbeat gRPC server exited”之后没有重启过。
     .note = 它在重启之前不会发送心跳。后续步骤只适用于这种情况。
 coordinator-unavailable-advice-listed = 在新的快照中确认每个 broker 都被列为存活。
@@ -249,7 +249,7 @@ rebalance-timeout-advice-aiokafka =
 
 coordinator-loading-title = 协调器仍在加载消费者组
 coordinator-loading-repair = 等待协调器完成加载
-coordinator-loading-explanation = 新协调器要读完整个 `__consumer_offsets` 分区，才会接受加入和提交。分区很大时耗时很长，通常是因为日志压缩已停止。kaas 没有这种加载过程：0.3.63 在无法读取该组的 Offset 文件时返回此错误，参见 `offsets-file-refused`。
+coordinator-loading-explanation = 新协调器要读完整个 `__consumer_offsets` 分区，才会接受加入和提交。分区很大时耗时很长，通常是因为日志压缩已停止。kaas 没有这种加载过程。它在无法读取该组的 Offset 文件时返回此错误，参见 `offsets-file-refused`。
 coordinator-loading-confirmation = 新协调器日志中的 `Finished loading` 给出耗时。它的 `log-cleaner.log` 可以说明压缩是否在运行。
 coordinator-loading-advice-wait =
     .action = 如果正在加载，请等到出现 `Finished loading`。
@@ -360,11 +360,11 @@ protocol-mismatch-advice-old =
 protocol-mismatch-advice-assign-call = 在重平衡回调中，使用 `cooperative-sticky` 或 `group.protocol=consumer` 时请调用 `incremental_assign` 和 `incremental_unassign`；使用 eager 分配器时请调用 `assign` 和 `unassign`。
 protocol-mismatch-advice-malformed = 如果客户端无法解析响应，请检查端口、TLS 与 SASL 设置以及代理。
 protocol-mismatch-advice-try-java = 如果都正确，请用 Java 客户端连接同一个 broker 试试。
-protocol-mismatch-advice-malformed-kaas = 在 kaas 0.3.7 上，请使用 Java 客户端或升级 kaas：librdkafka 和 kafkajs 无法解析该版本对较旧请求版本的响应。
+protocol-mismatch-advice-malformed-kaas = 请使用 Java 客户端，或升级到 kaas 0.3.17 或更高版本。在此之前，librdkafka 和 kafkajs 无法解析它对较旧请求版本的响应。
 
 not-authorized-title = 客户端没有该组或某个主题的权限
 not-authorized-repair = 修正客户端的登录信息或 ACL
-not-authorized-explanation = 消费者的 principal 没有该组或某个主题的 Read 权限。两者都需要。kaas 0.3.63 会检查组的权限，而 0.3.7 不检查，因此升级可能引发此问题。
+not-authorized-explanation = 消费者的 principal 没有该组或某个主题的 Read 权限。两者都需要。较旧版本的 kaas 不检查组的权限，因此升级可能引发此问题。
 not-authorized-confirmation = 在 Kafka 上，broker 的授权日志会给出被拒绝的 principal。如需列出该组的 ACL，请运行 `{ $bin }kafka-acls{ $sh } { $connection } --list --group { $group } --resource-pattern-type match`。
 not-authorized-confirmation-topic = 在 Kafka 上，broker 的授权日志会给出被拒绝的 principal。如需列出该主题的 ACL，请运行 `{ $bin }kafka-acls{ $sh } { $connection } --list --topic { $topic } --resource-pattern-type match`。
 not-authorized-advice-acl = 检查组 ID 是否拼写有误。
@@ -379,7 +379,7 @@ not-authorized-advice-grant-topic =
     .note = 如果该主题原本没有 ACL 且启用了 `allow.everyone.if.no.acl.found`，其他 principal 会因此失去访问权限。
 not-authorized-advice-task = sink connector 的组是 `connect-NAME`。它的凭据来自 `consumer.` 和 `consumer.override.` 设置，而不是 worker 自己的凭据。
 not-authorized-advice-streams = 组 ID 即 `application.id`。
-not-authorized-advice-kaas = 在启用了 ACL 的 kaas 0.3.63 上，管理工具也需要组的权限：查看需要 Describe，重置 Offset 需要 Read，删除组或其 Offset 需要 Delete。
+not-authorized-advice-kaas = 在启用了 ACL 的 kaas 上，管理工具也需要组的权限：查看需要 Describe，重置 Offset 需要 Read，删除组或其 Offset 需要 Delete。
 
 invalid-session-timeout-title = 会话超时不在 broker 允许的范围内
 invalid-session-timeout-repair = 把会话超时调到 broker 允许的范围内
@@ -827,7 +827,7 @@ advice-reset-to-first =
     .action = 要补读被跳过的记录，请把受影响的分区重置到各自的第一个 Offset。
     .note = 这些分区中所有已读的记录都会被重复处理。
 advice-reset-on-kaas =
-    .warning = 在 kaas 上，重置可能回退或清除未列出分区的 Offset；0.3.63 只在缓存过期时才会如此。
+    .warning = 在 kaas 上，重置可能回退或清除未列出分区的 Offset。
     .action = 请先保存该组的 Offset 文件，并在一个文件中按 `TOPIC,PARTITION,OFFSET` 列出每个分区。
     .note = 不应移动的分区请填写其当前的 Offset。
 advice-reset-save =

@@ -3,7 +3,7 @@
 ## What a replay assumes
 
 assume-kafka = broker 为 Apache Kafka。
-assume-kaas = broker 为 kaas。
+assume-kaas = broker 运行的是 kaas { $version }。
 assume-classic = 该组使用 classic 协议。
 assume-java = 消费者的行为与 Java 客户端相同；模拟只支持这一种客户端。
 assume-size = broker 3 个，消费者 { $members } 个，分区 { $partitions } 个。

@@ -13,7 +13,6 @@ review-scope = { $changes ->
 }.
 review-kaas-loses = In kaas { $version }, a move can lose offsets, and { $broken } of { $total } guarantees do not hold
 review-kaas-breaks = In kaas { $version }, { $broken } of { $total } guarantees do not hold
-review-release-repairs = Unlike { $other }, kaas { $version } keeps the offsets if { $repaired }, but they can still be { $loss } if { $left }
 review-remedy = “{ $name }” would keep the stored offsets in all these situations.
 review-remedy-drops = “{ $name }” would keep the stored offsets in all these situations, but not the new ones of a transaction.
 review-no-difference = No difference from kaas was found

@@ -6,7 +6,6 @@ review-scope = { $changes ->
 }在 { $groups } 个组和 { $brokers } 个 broker 上模拟。
 review-kaas-loses = 在 kaas { $version } 中，迁移可能丢失 Offset，{ $total } 项保证中有 { $broken } 项不成立
 review-kaas-breaks = 在 kaas { $version } 中，{ $total } 项保证中有 { $broken } 项不成立
-review-release-repairs = 与 { $other } 不同，如果{ $repaired }，kaas { $version } 能保住 Offset；但如果{ $left }，Offset 仍可能{ $loss }
 review-remedy = “{ $name }”能在以下所有情况下保住已保存的 Offset。
 review-remedy-drops = “{ $name }”能在以下所有情况下保住已保存的 Offset，但保不住事务的新 Offset。
 review-no-difference = 没有发现与 kaas 的差别

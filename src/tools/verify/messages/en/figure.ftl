@@ -120,11 +120,8 @@ trade = Compared with kaas { $version } up to depth { $depth }, this design repa
 trade-of-kaas = kaas { $version } breaks { $both } of { $count } guarantees
 matrix-offsets = Committed offsets, with kaas' rules and with each proposed repair
 matrix-ownership = Coordinators, with kaas' rules and with variants of them
-matrix-offsets-summary = In kaas { $version }, { $hold } of { $count } guarantees hold{ $other ->
-    [none] {"."}
-   *[known] , and in { $release }, { $other }.
-} Searched: { $depth } steps for one group with two partitions on two brokers ({ $states } states). An order ends at its first violation. Losses of stored offsets come from known orders, which can be longer.
-matrix-ownership-summary = With kaas' rules, which are the same in both releases, { $hold } of { $count } guarantees hold. Searched: any number of steps for one group on up to two brokers, and { $depth } steps for this cluster ({ $states } states).
+matrix-offsets-summary = In kaas { $version }, { $hold } of { $count } guarantees hold. Searched: { $depth } steps for one group with two partitions on two brokers ({ $states } states). An order ends at its first violation. Losses of stored offsets come from known orders, which can be longer.
+matrix-ownership-summary = With kaas' rules, which are the same in all releases, { $hold } of { $count } guarantees hold. Searched: any number of steps for one group on up to two brokers, and { $depth } steps for this cluster ({ $states } states).
 matrix-guarantee = Guarantee
 matrix-states = States explored
 matrix-holds = holds

@@ -121,11 +121,8 @@ trade = 在最多 { $depth } 个事件的顺序中与 kaas { $version } 相比�
 trade-of-kaas = kaas { $version } 违反了 { $count } 个不变式中的 { $both } 个
 matrix-offsets = 已提交的 Offset：kaas 的规则与各个修复提案
 matrix-ownership = 协调器：kaas 的规则及其变体
-matrix-offsets-summary = 在 kaas { $version } 中，{ $count } 项保证中有 { $hold } 项成立{ $other ->
-    [none] 。
-   *[known] ，在 { $release } 中有 { $other } 项。
-}已搜索：两个 broker 上一个有两个分区的组，{ $depth } 步（{ $states } 个状态）。每种顺序在第一次违反时结束。已保存的 Offset 的丢失来自已知的事件顺序，它们可能更长。
-matrix-ownership-summary = 按 kaas 的规则（两个版本相同），{ $count } 项保证中有 { $hold } 项成立。已搜索：一个组、至多两个 broker 时的任意步数，以及此集群的 { $depth } 步（{ $states } 个状态）。
+matrix-offsets-summary = 在 kaas { $version } 中，{ $count } 项保证中有 { $hold } 项成立。已搜索：两个 broker 上一个有两个分区的组，{ $depth } 步（{ $states } 个状态）。每种顺序在第一次违反时结束。已保存的 Offset 的丢失来自已知的事件顺序，它们可能更长。
+matrix-ownership-summary = 按 kaas 的规则（各版本相同），{ $count } 项保证中有 { $hold } 项成立。已搜索：一个组、至多两个 broker 时的任意步数，以及此集群的 { $depth } 步（{ $states } 个状态）。
 matrix-guarantee = 保证
 matrix-states = 已探索的状态
 matrix-holds = 成立
