@@ -1428,7 +1428,7 @@ findings: Array<Finding>,
 };
 
 /** A release of kaas. The default is what a file without a version means. */
-export type KaasVersion = "0.3.7" | "0.3.63";
+export type KaasVersion = "0.3.7" | "0.3.63" | "0.3.68";
 
 /** A broker of Apache Kafka. */
 export type KafkaBrokerReport = {

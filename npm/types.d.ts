@@ -541,8 +541,7 @@ export type Twins = SystemComparison & { answer: Answer };
  *
  * @param head What sets the `rules`: a scenario or its head, as JSON text or an object. The real rules without it.
  * @param options `brokers`: 1 to 4 (3). `groups`: 1 or 2 (2). `depth`: how many events one after the other (6); 8 take some seconds.
- *   `rules`: changes on top of those of `head`. `version`: the release to search. If `head` names none either, the result is
- *   that of 0.3.7, and its `otherVersion` is that of 0.3.63.
+ *   `rules`: changes on top of those of `head`. `version`: the release to search, if not that of `head` or else the newest.
  */
 export function explore(head?: string | ScenarioHead | object, options?: { brokers?: number; groups?: number; depth?: number; version?: ScenarioHead["version"]; rules?: DesignRules }): Explored;
 
@@ -559,7 +558,7 @@ export function compareDesign(cluster: string | Scenario | object | readonly Vol
 
 /** See {@link compareDesign}. */
 export interface DesignOptions extends AnswerOptions {
-  /** The release of kaas that is changed. The default is that of the scenario, and otherwise 0.3.7. */
+  /** The release of kaas that is changed. The default is that of the scenario or the volume. */
   version?: ScenarioHead["version"];
   rules?: DesignRules & DesignTimers;
   snapshot?: Volume;

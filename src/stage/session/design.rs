@@ -215,12 +215,18 @@ impl Session {
         self.script.design
     }
 
-    /// Changes the design as one undo step.
+    /// Changes the design as one undo step. Another release shows the moment at which the user has paused.
     ///
     /// # Errors
     /// The cluster cannot start, or the session follows a lab.
     pub fn redesign(&self, design: TimedDesign) -> Result<Job, SessionError> {
-        self.replay(self.changes_to(design), self.end(), self.systems(), self)
+        let job = self.replay(self.changes_to(design), self.end(), self.systems(), self)?;
+        let is_paused = self.playing.is_none() && !self.is_at_end();
+        Ok(match is_paused && design.design.version != self.design().version {
+            true => job
+                .going_to(Destination::Latest { actions: self.actions_started(), at: self.now() }),
+            false => job,
+        })
     }
 
     /// Simulates the same actions in kaas under another design, to play beside this session.

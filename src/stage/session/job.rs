@@ -108,6 +108,10 @@ impl Job {
         })
     }
 
+    pub(super) fn going_to(self, destination: Destination) -> Self {
+        Self { destination, ..self }
+    }
+
     /// Sets whether the session is extended until every system has settled.
     pub(super) fn settling(mut self, settles: bool) -> Self {
         self.settles = settles;

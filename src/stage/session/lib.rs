@@ -82,8 +82,8 @@ pub use orrery_scenario::Variation;
 pub use action::is_command;
 pub use action::{Action, ActionKind, ConsumerChange, TopicChange};
 pub use answer::{
-    Brief, Caption, Contrast, Headline, MainCost, ScenarioAnswer, SoleAction, consumer_failure,
-    told_time,
+    Brief, Caption, CausedMove, Contrast, Headline, MainCost, RiskyMoves, ScenarioAnswer,
+    SoleAction, consumer_failure, told_time,
 };
 pub use assignment::{AssignmentCheck, UnknownBroker};
 pub use checkpoint::Checkpoint;

@@ -4,7 +4,7 @@ use orrery_measure::experiment::Measured;
 use orrery_model::base::collect::Collect;
 use orrery_session::TimedDesign;
 use orrery_verify::explore::Verdict;
-use orrery_verify::offsets::situation::{Column, Situation, Table};
+use orrery_verify::offsets::situation::{Column, Situation};
 use serde::Serialize;
 
 use crate::upgrade::disputed_groups;

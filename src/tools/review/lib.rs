@@ -50,7 +50,7 @@ pub use self::entries::Entry;
 pub use self::event::{Event, Script};
 pub use self::facts::Trend;
 pub use self::lines::{Details, Line};
-pub use self::picture::{Picture, exposed_names};
+pub use self::picture::Picture;
 pub use self::shares::{Bar, Distribution, Population, Shares};
 pub use self::verdict::Difference;
 pub use self::words::{Comparison, EventRows, GuaranteeRow, Row, Value};

@@ -17,7 +17,7 @@ const files = (folder) =>
     .map((name) => currentVector(join(folder, name)));
 
 /** As in tests/vectors.rs. */
-const sets = ["kafka", "kafka-recorded", "kafka-recorded-b", "kafka-consumer", "kaas", "kaas-sharp-edges", "kaas-edges", "kaas-deviations", "kaas-recorded", "kaas-rule-variants", "kaas-proposals", "kaas-0.3.63", "incidents"];
+const sets = ["kafka", "kafka-recorded", "kafka-recorded-b", "kafka-consumer", "kaas", "kaas-sharp-edges", "kaas-edges", "kaas-deviations", "kaas-recorded", "kaas-rule-variants", "kaas-proposals", "kaas-0.3.63", "kaas-0.3.68", "incidents"];
 
 test("every scenario passes with the trace of the native core", async () => {
   let traces = 0;

@@ -99,6 +99,7 @@ event-offsets-ignored = ignored the invalid offsets file
 event-offsets-unstorable = cannot store offsets: the group id is not a valid file name
 event-transaction-committed = committed the transaction's offsets
 event-transaction-dropped = dropped the committed transaction's offsets, because the group has moved
+event-transaction-stranded = ended the transaction, and left its staged offsets in the group's file
 event-transaction-aborted = discarded the aborted transaction's offsets
 event-transaction = transaction { $id }: { $from } → { $to }
 event-fenced = was fenced by another instance

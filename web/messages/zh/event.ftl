@@ -81,6 +81,7 @@ event-offsets-ignored = 忽略了无效的 Offset 文件
 event-offsets-unstorable = 无法保存 Offset：组 ID 不是有效的文件名
 event-transaction-committed = 提交事务的 Offset
 event-transaction-dropped = 因组已迁移，丢弃了已提交事务的 Offset
+event-transaction-stranded = 结束了事务，其暂存的 Offset 仍留在组的文件中
 event-transaction-aborted = 丢弃已中止事务的 Offset
 event-transaction = 事务 { $id }：{ $from } → { $to }
 event-fenced = 被另一个实例取代（fenced）

@@ -1,11 +1,10 @@
 //! The link from a risk to offsets to the order of events that loses them.
 
 use orrery_measure::answer::Answer;
-use orrery_model::kaas::cluster::Loss;
 use orrery_model::protocol::rules::Rules;
 use orrery_model::protocol::version::{Behaviour, Version};
 use orrery_review::Picture;
-use orrery_verify::offsets::Names;
+use orrery_session::RiskyMoves;
 use orrery_verify::offsets::situation::Situation;
 use yew::prelude::*;
 
@@ -18,11 +17,9 @@ pub struct LossLinkProps {
     pub label: AttrValue,
     #[prop_or_default]
     pub design: Rules,
+    /// Finds the moves of the user's own run, which take the place of an example.
     #[prop_or_default]
-    pub names: Names,
-    /// The loss to show, if the design has several.
-    #[prop_or_default]
-    pub loss: Option<Loss>,
+    pub moves: Option<Callback<(), Option<RiskyMoves>>>,
     /// Plays the loss on the user's own cluster.
     #[prop_or_default]
     pub on_play: Option<Callback<()>>,
@@ -31,15 +28,23 @@ pub struct LossLinkProps {
 #[component]
 pub fn LossLink(props: &LossLinkProps) -> Html {
     let opened = use_state(|| None);
-    let (setter, design, names) = (opened.setter(), props.design, props.names.clone());
-    let loss = props.loss;
+    let (setter, design, moves) = (opened.setter(), props.design, props.moves.clone());
     let onclick = move |_| {
-        let found = Picture::of_loss(design, loss, &names);
-        setter.set(found.map(|(picture, situation)| (Same::new(picture), situation)));
-    };
-    let example = |situation| match situation {
-        Situation::Return => keys::STORY_REWIND_EXAMPLE,
-        _ => keys::STORY_LOSS_EXAMPLE,
+        let risky = moves.as_ref().and_then(|moves| moves.emit(()));
+        let own = risky.and_then(|risky| {
+            let hint = match risky.needs_replaced_pod {
+                true => keys::STORY_REPLACED_POD_MOVES,
+                false => keys::STORY_OWN_MOVES,
+            };
+            Some((Picture::of_moves(design, &risky)?, hint))
+        });
+        let example = || {
+            Picture::of_loss(design).map(|(picture, situation)| match situation {
+                Situation::Return => (picture, keys::STORY_REWIND_EXAMPLE),
+                _ => (picture, keys::STORY_LOSS_EXAMPLE),
+            })
+        };
+        setter.set(own.or_else(example).map(|(picture, hint)| (Same::new(picture), hint)));
     };
     let on_close = use_callback(opened.setter(), |(), opened| opened.set(None));
     let actions = props.on_play.clone().map(|on_play| {
@@ -49,9 +54,9 @@ pub fn LossLink(props: &LossLinkProps) -> Html {
     html! {
         <>
             <button type="button" class="link" {onclick}>{ &props.label }</button>
-            if let Some((picture, situation)) = (*opened).clone() {
+            if let Some((picture, hint)) = (*opened).clone() {
                 <EventsDialog {picture} {on_close}>
-                    <div class="row"><p class="grow hint">{ t(example(situation)) }</p>{ actions }</div>
+                    <div class="row"><p class="grow hint">{ t(hint) }</p>{ actions }</div>
                 </EventsDialog>
             }
         </>

@@ -21,9 +21,8 @@ pub use orrery_input::copy::shared;
 pub use orrery_input::detect::may_belong_to_volume;
 pub use orrery_input::volume::{File, FileView};
 pub use orrery_pictures::walkthrough::{ShownStep, export};
-pub use orrery_review::{Entry, Script, exposed_names};
+pub use orrery_review::{Entry, Script};
 pub use orrery_snapshot::session_of_tables;
-pub use orrery_verify::offsets::Names;
 
 pub use self::design::{DesignView, PresentReview, demonstration, quoted_labels};
 pub use self::diagnose::logs::LogReport;

@@ -92,6 +92,14 @@ pub enum Command {
     ImportOffsets,
     /// Waits until a group has no members, and saves its offsets in a new file for [`ResetTo::NewGroup`].
     ExportGroup,
+    /// Saves the offsets in this file of a kaas group in a new file for [`Self::ReplaceGroup`].
+    ListResumeOffsets {
+        file: Name,
+        /// Whether a staged offset counts where it is higher than the stored one.
+        has_staged: bool,
+    },
+    /// Waits until the group has no members, deletes it, and commits the offsets of the user's file.
+    ReplaceGroup(Name),
     /// Deletes the offsets that a group has in one topic.
     DeleteOffsets,
     ListReassignments,
@@ -381,6 +389,28 @@ impl Command {
                     shell.variable(Variable::OffsetsFile)
                 )
             }
+            Self::ListResumeOffsets { file, has_staged } => {
+                let read = shell.in_pod("cat ") + &shell.file(file.as_deref());
+                let stored = if *has_staged { "" } else { r#" sed 's/"pending":.*//' |"# };
+                let csv = shell.variable(Variable::OffsetsFile);
+                format!(
+                    "offsets=$({read}){AND}(set -C; printf '%s\\n' \"$offsets\" |{stored} {HIGHEST_OFFSETS} > {csv}){AND}cat {csv}"
+                )
+            }
+            Self::ReplaceGroup(group) => {
+                let group = shell.value(group.as_deref(), Variable::Group);
+                let csv = shell.variable(Variable::OffsetsFile);
+                let run = |arguments: &str| {
+                    shell.tool("kafka-consumer-groups", &format!("--group={group} {arguments}"))
+                };
+                // The deletion fails if this is run again, and the reset must still follow.
+                format!(
+                    "[ -f {csv} ]{AND}{}{AND}{{ {};\n[ ! -s {csv} ] || {} | {HAS_OFFSETS}; }}",
+                    until_empty(&group, " 2>&1"),
+                    run("--delete"),
+                    run(&format!("--reset-offsets --from-file {csv} --execute"))
+                )
+            }
             Self::DeleteOffsets => {
                 let [group, topic] =
                     [Variable::Group, Variable::Topic].map(|name| shell.variable(name));
@@ -444,6 +474,8 @@ const HAS_OFFSETS: &str = "awk '1; / [0-9]+ +[0-9]+ *$/ {ok=1} END {exit !ok}'";
 /// Prints the directory of each partition that has a leader, and does not have the broker `id` in sync. No only copy is among them.
 const LED_WITHOUT_BROKER: &str =
     r#"$3 == "Partition:" && $6 ~ /^[0-9]+$/ && !index("," $10 ",", "," id ",") {print $2 "-" $4}"#;
+/// Turns a kaas offsets file into the lines of an export, with the highest offset that it has of each partition.
+const HIGHEST_OFFSETS: &str = r#"grep -o '"[^"]*/[0-9]*":[0-9][0-9]*' | tr -d '"' | tr '/:' ',,' | sort -t, -k3,3nr | awk -F, '!seen[$1, $2]++'"#;
 /// A line of an export. The tool prints its refusal to stdout too.
 const IS_OFFSET: &str = "grep -E '^[^,]+,[0-9]+,[0-9]+$'";
 

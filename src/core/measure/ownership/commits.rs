@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use orrery_model::assignor::Partition;
 use orrery_model::base::time::Millis;
 use orrery_model::kaas::offsets::parse_key;
-use orrery_model::kaas::rules::{FENCE, FENCED_FIRST};
+use orrery_model::kaas::rules::{FENCE, FENCED_FIRST, STAGED_STRANDED};
 use orrery_model::protocol::event::{Event, EventKind, PartitionOffset};
 use orrery_model::sim::System;
 
@@ -47,6 +47,7 @@ pub fn commits<'e>(events: impl IntoIterator<Item = &'e Event>, group: &str) -> 
                 None if is_fenced => {}
                 None => add(offsets, true),
             },
+            EventKind::TransactionEnded { .. } if event.rule.as_str() == STAGED_STRANDED.id => {}
             EventKind::TransactionEnded { producer, commit } => {
                 add(&open.remove(producer).filter(|_| *commit).unwrap_or_default(), true);
             }

@@ -74,15 +74,24 @@ pub(super) fn with_dropped_transactions<'s>(
     moved.map(|(_, group)| group.as_str().into())
 }
 
-/// The groups that can lose offsets if pods leave the broker list after SIGTERM, and the number of moves in that case.
-/// `None` if there is no such restart.
+/// What happens if pods leave the broker list after SIGTERM.
+#[derive(Default)]
+pub struct Replaced {
+    /// The groups that can lose offsets.
+    pub exposed: Vec<Arc<str>>,
+    /// The transactional ids that end up on another broker than one of their groups, each with that group.
+    pub separated: BTreeSet<(String, String)>,
+    pub moves: u32,
+}
+
+/// `None` if there is no restart by SIGTERM.
 pub async fn if_pods_are_replaced<P: Progress>(
     groups: &Groups<'_>,
     changes: &[Change],
     design: Rules,
     exposure: Exposure,
     progress: &P,
-) -> Result<Option<(Vec<Arc<str>>, u32)>, P::Error> {
+) -> Result<Option<Replaced>, P::Error> {
     let mut replaced = changes.to_vec();
     for change in &mut replaced {
         if let Change::Restart { how: how @ ShutdownMode::Crash, .. } = change {
@@ -94,7 +103,8 @@ pub async fn if_pods_are_replaced<P: Progress>(
     }
     let classes = GroupClasses::for_changes(groups, &replaced, design);
     let played = play(&classes, &replaced, design, Some(exposure), progress).await?;
-    Ok(Some((Vec::from_iter(played.exposed(&classes)), played.plan.moves)))
+    let exposed = Vec::from_iter(played.exposed(&classes));
+    Ok(Some(Replaced { exposed, separated: played.separated(&classes), moves: played.plan.moves }))
 }
 
 /// The groups that can lose offsets if these brokers' pods are replaced in turn, and leave the broker list meanwhile.
@@ -114,7 +124,7 @@ pub fn exposed_by_restart(
     }];
     let groups = Groups::of(start, &Active::Inferred, 0);
     let replaced = if_pods_are_replaced(&groups, &changes, design, exposure, &Uninterrupted);
-    Ok(complete(replaced)?.map(|(groups, _)| groups).unwrap_or_default())
+    Ok(complete(replaced)?.unwrap_or_default().exposed)
 }
 
 /// A step of a plan, and the groups that can lose offsets in it.

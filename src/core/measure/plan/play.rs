@@ -17,6 +17,7 @@ use orrery_model::kaas::movement::{self, Move};
 use orrery_model::kaas::ownership::{Tier, View};
 use orrery_model::protocol::api::node_id;
 use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::version::Behaviour;
 use orrery_model::sim::Progress;
 
 use super::action::StepKind;
@@ -45,6 +46,8 @@ pub struct Played {
     pub(super) at_risk: Vec<BTreeSet<Arc<str>>>,
     /// The groups that lose the offsets of an open transaction.
     pub dropped: BTreeSet<Arc<str>>,
+    /// The assignment after the last step. It has only the pins of the representatives.
+    last: Option<Arc<View>>,
 }
 
 impl Played {
@@ -52,6 +55,22 @@ impl Played {
     pub fn exposed(&self, classes: &GroupClasses<'_>) -> BTreeSet<Arc<str>> {
         let at_risk = classes.expand(&self.at_risk.iter().flatten().cloned().into_set());
         at_risk.into_iter().chain(self.dropped.clone()).into_set()
+    }
+
+    /// Each transactional id with each of its groups that ends up on another broker than it.
+    pub fn separated(&self, classes: &GroupClasses<'_>) -> BTreeSet<(String, String)> {
+        let start = classes.groups.start;
+        let Some(last) = self.last.as_ref().filter(|_| !start.staged_offsets.is_empty()) else {
+            return BTreeSet::new();
+        };
+        let first = View::new(start.assignment.clone(), &Rules::default());
+        let moves = classes.expand_moves(&self.plan.moved).into_iter();
+        let moves = moves.map(|one| (one.group_id.clone(), one.to.clone())).into_map();
+        let is_apart = |(id, group): &&(String, String)| {
+            let broker = moves.get(&**group).map_or(first.coordinator(group), Option::as_deref);
+            broker != last.transaction_owner(id).broker
+        };
+        start.staged_offsets.iter().filter(is_apart).cloned().into_set()
     }
 }
 
@@ -104,7 +123,8 @@ pub async fn play<P: Progress>(
         load,
         bill: run.joined,
     };
-    Ok(Played { plan, kinds, at_risk: run.at_risk, dropped: run.dropped })
+    let last = run.cluster.reference().cloned();
+    Ok(Played { plan, kinds, at_risk: run.at_risk, dropped: run.dropped, last })
 }
 
 /// `stored` has the groups that get an offsets file.
@@ -172,7 +192,9 @@ impl PlanRun<'_> {
         let writers = Vec::from_iter(ended.iter().filter(|id| !step.kills(id)).cloned());
         step.apply(&mut self.cluster)?;
         let live = self.cluster.live();
-        ended.retain(|id| !live.contains(id));
+        // Offsets that are staged in the file outlast their broker.
+        let stages_in_file = self.cluster.design().version.has(Behaviour::StagesInFile);
+        ended.retain(|id| !live.contains(id) && !stages_in_file);
         let views = [before.as_deref(), self.cluster.reference().map(|view| &**view)];
         let start = self.classes.groups.start;
         (self.dropped).extend(with_dropped_transactions(start, views, &ended));

@@ -18,7 +18,7 @@ pub struct Start {
     pub assignment: Arc<Assignment>,
     /// The groups. A pinned group need not be listed.
     pub groups: BTreeMap<Arc<str>, GroupFacts>,
-    /// Each open transaction with each group whose offsets it has staged.
+    /// Each transactional id with each group of its present transaction, if one broker coordinates both.
     pub staged_offsets: Vec<(String, String)>,
 }
 

@@ -158,25 +158,18 @@ impl Files {
 
     /// Returns the paths of the transaction slot files.
     pub(crate) fn slots(&self) -> Vec<Arc<str>> {
-        const PREFIX: &str = "txn_state/slot-";
-        let from = (Bound::Included(PREFIX), Bound::Unbounded);
-        let paths = self.contents.range::<str, _>(from).map(|(path, _)| path);
-        let slots = paths
-            .take_while(|path| path.starts_with(PREFIX))
-            .filter(|path| path.ends_with(".json"));
-        slots.cloned().collect()
+        self.starting_with("txn_state/slot-")
+            .filter(|path| path.ends_with(".json"))
+            .cloned()
+            .collect()
     }
 
-    /// Returns the paths of the transaction markers queued for a broker.
-    pub(crate) fn markers(&self, broker: &str) -> Vec<Arc<str>> {
-        let directory = format!("marker_queue/to-{broker}");
-        if !self.directories.contains(directory.as_str()) {
-            return Vec::new();
-        }
-        let is_marker = |path: &&Arc<str>| {
-            path.strip_prefix(&*directory).is_some_and(|name| name.starts_with('/'))
-        };
-        self.paths().filter(is_marker).cloned().collect()
+    pub(crate) fn starting_with<'f>(
+        &'f self,
+        prefix: &'f str,
+    ) -> impl Iterator<Item = &'f Arc<str>> {
+        let later = self.contents.range::<str, _>((Bound::Included(prefix), Bound::Unbounded));
+        later.map(|(path, _)| path).take_while(move |path| path.starts_with(prefix))
     }
 
     /// Resolves `__consumer_offsets/<group>.json`. An id that kaas does not escape is a path.
@@ -254,7 +247,7 @@ mod tests {
     fn group_ids_are_paths() {
         let mut texts = BTreeMap::new();
         texts.insert("__consumer_offsets/team/x.json".to_owned(), String::new());
-        let files = Files::new(&texts, Rules::default());
+        let files = Files::new(&texts, Rules::of(Version::V0_3_7));
         let longest = "x".repeat(246);
         let cases = [
             ("orders", Some("__consumer_offsets/orders.json")),

@@ -5,74 +5,87 @@
 //! Source: kaas-rs/kaas 44f5471, marker_queue.rs, and kaas-rs/kaas-broker 0e1cd103, txn_markers.rs, marker_watcher.rs.
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
 
+use super::acks::is_acker;
 use super::context::HandlerContext;
 use super::coordinator::Broker;
 use super::rules;
-use super::transaction_files::{Marker, TopicPartitions, Transaction};
+use super::transaction_files::{Marker, TopicPartitions, grouped, places};
 use super::transactions::TxnError;
+use crate::base::hash::fnv1a_32;
 use crate::protocol::api::ErrorCode;
 use crate::protocol::version::Behaviour;
 
+pub(super) const QUEUE: &str = "marker_queue/";
+
 impl Broker {
     /// Queues a marker file for every other broker that leads a partition of the transaction.
+    /// Returns the partitions whose leaders will acknowledge it.
     pub(super) fn send_markers(
         &self,
         context: &mut HandlerContext<'_>,
-        id: &str,
-        entry: &Transaction,
-        commit: bool,
-    ) -> Result<(), TxnError> {
-        let marker = Marker {
-            transactional_id: id.to_owned(),
-            producer_id: entry.producer_id,
-            producer_epoch: entry.epoch,
-            commit,
-            partitions: entry.partitions.clone(),
-        };
-        let name = format!("{}-{}", entry.producer_id, entry.epoch);
-        for (leader, text) in self.for_other_leaders(&marker) {
-            let path = format!("marker_queue/to-{leader}/{name}.json");
-            if !context.write(None, path, text, [rules::MARKERS; 2]) {
+        marker: &Marker,
+    ) -> Result<Vec<TopicPartitions>, TxnError> {
+        let mut awaited = Vec::new();
+        for (leader, own) in self.for_other_leaders(context, marker) {
+            let path = format!("{QUEUE}to-{leader}/{}.json", own.stem());
+            if !context.write(None, path, own.to_text().into(), [rules::MARKERS; 2]) {
                 return Err((ErrorCode::CoordinatorNotAvailable, rules::MARKERS));
             }
+            if own.sequence > 0 && is_acker(context, leader) {
+                awaited.extend(own.partitions);
+            }
         }
-        Ok(())
+        Ok(awaited)
     }
 
-    /// Consumes the marker files queued for this broker. It drops those of partitions that have moved.
+    /// Consumes the marker files queued for this broker. Without acknowledgements, it drops those of partitions that have moved.
     pub(crate) fn take_markers(&self, context: &mut HandlerContext<'_>) {
-        let sets_aside = context.has(Behaviour::SetsMarkersAside);
-        for path in context.env.files.markers(&self.id) {
+        let inbox = format!("{QUEUE}to-{}/", self.id);
+        for path in Vec::from_iter(context.env.files.starting_with(&inbox).cloned()) {
             let Some(text) = context.read(&path).filter(|_| !path.ends_with(".bad")) else {
                 continue;
             };
-            let (aside, rules) = (format!("{path}.bad"), [rules::MARKER_SET_ASIDE; 2]);
-            if Marker::parse(&text).is_ok() || sets_aside && context.write(None, aside, text, rules)
-            {
+            let is_done = match Marker::parse(&text) {
+                Ok(_) if !context.has(Behaviour::AcknowledgesMarkers) => true,
+                Ok(marker) => self.apply_marker(context, &path, &marker),
+                Err(_) => {
+                    let (aside, rules) = (format!("{path}.bad"), [rules::MARKER_SET_ASIDE; 2]);
+                    context.has(Behaviour::SetsMarkersAside)
+                        && context.write(None, aside, text, rules)
+                }
+            };
+            if is_done {
                 context.remove(None, path, rules::MARKERS);
             }
         }
     }
 
-    /// The marker's file for each other broker that leads some of its partitions.
-    fn for_other_leaders(&self, marker: &Marker) -> impl Iterator<Item = (&str, Arc<str>)> {
-        let mut leaders: BTreeMap<&str, Vec<TopicPartitions>> = BTreeMap::new();
-        let rows = (self.applied.iter()).flat_map(|view| &view.assignment().partitions);
-        for row in rows.filter(|row| *row.broker != *self.id) {
-            let has_row = |own: &TopicPartitions| {
-                own.topic == row.topic && own.partitions.contains(&row.partition)
+    /// The marker for each other broker that leads some of its partitions.
+    pub(super) fn for_other_leaders(
+        &self,
+        context: &HandlerContext<'_>,
+        marker: &Marker,
+    ) -> Vec<(&str, Marker)> {
+        let mut leaders = BTreeMap::<&str, Vec<_>>::new();
+        for (topic, index) in places(&marker.partitions) {
+            let mut rows = (self.applied.iter()).flat_map(|view| &view.assignment().partitions);
+            let row = rows.find(|row| row.partition == index && row.topic == topic);
+            let leader = row.map(|row| row.broker.as_str()).filter(|leader| **leader != *self.id);
+            // The model's controller leaves a dead broker its partitions. A transaction must not wait for that one.
+            let is_awaitable = |leader: &&str| {
+                !context.has(Behaviour::AcknowledgesMarkers) || self.is_listed_live(leader)
             };
-            if marker.partitions.iter().any(has_row) {
-                let partition =
-                    TopicPartitions { topic: row.topic.clone(), partitions: vec![row.partition] };
-                leaders.entry(row.broker.as_str()).or_default().push(partition);
+            if let Some(leader) = leader.filter(is_awaitable) {
+                leaders.entry(leader).or_default().push((topic, index));
             }
         }
-        leaders.into_iter().map(|(leader, partitions)| {
-            let own = Marker { partitions, ..marker.clone() };
-            (leader, own.to_text().into())
-        })
+        let of = |(leader, own)| (leader, Marker { partitions: grouped(own), ..marker.clone() });
+        leaders.into_iter().map(of).collect()
     }
+}
+
+/// Keeps the names of forwarded markers and acknowledgements apart. kaas also hashes the time.
+pub(super) fn name_hash(path: &str, marker: &Marker) -> String {
+    format!("{:08x}{:08x}", fnv1a_32(path.as_bytes()), fnv1a_32(marker.to_text().as_bytes()))
 }

@@ -9,6 +9,7 @@
 //! Source: kaas-rs/kaas 44f5471, which is 0.3.7. Each module names the upstream files that it follows.
 //! [`Behaviour`](crate::protocol::version::Behaviour) has all that differs in later releases.
 
+pub mod acks;
 mod api;
 pub mod assignment;
 pub mod cluster;

@@ -151,8 +151,7 @@ define_rules! {
     WIRE_50 = "wire-code-50", "errors.rs", Defect;
     /// EndTxn prepares the transaction, resolves its offsets, writes its markers and completes it.
     TXN_END = "transaction-end", "txn_coordinator.rs, gh #225";
-    /// Markers for partitions led by another broker are queued as files, which that broker polls
-    /// every 2 s.
+    /// Markers for partitions led by another broker are queued as files, which that broker polls.
     MARKERS = "markers", "marker_queue.rs, gh #175";
     /// Transactional offsets are held in memory by group and producer id, without checking the producer epoch.
     STAGED = "staged-offsets", "offset_store.rs", Defect;
@@ -181,6 +180,12 @@ define_rules! {
     INIT_ABORTS = "init-aborts", "txn_state.rs, gh #201";
     /// A broker renames a damaged marker to `.bad`.
     MARKER_SET_ASIDE = "marker-set-aside", "marker_watcher.rs, gh #320";
+    /// TxnOffsetCommit adds the offsets to the group's file under the producer id, and writes the whole file from the cache.
+    STAGED_IN_FILE = "staged-in-file", "offset_store.rs, gh #317";
+    /// A transaction ends and leaves its staged offsets in the file, if another broker coordinates the group or a stale cache hides them.
+    STAGED_STRANDED = "staged-stranded", "manager.rs, gh #340", Defect;
+    /// A transaction stays prepared until each leader has acknowledged its marker, which is sent again after 10 s.
+    MARKERS_ACKNOWLEDGED = "markers-acknowledged", "txn_markers.rs, gh #348";
 }
 
 #[cfg(test)]

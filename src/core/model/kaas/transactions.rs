@@ -9,8 +9,10 @@ use std::sync::Arc;
 
 use borsh::{BorshDeserialize, BorshSerialize};
 
+use super::acks::drop_stale_acks;
 use super::context::HandlerContext;
 use super::coordinator::{Broker, OwnershipSource};
+use super::offset_store::Ending;
 use super::routing::txn_slot;
 use super::rules;
 use super::transaction_files::{Fences, Slot, Transaction, TransactionState};
@@ -31,20 +33,37 @@ pub(crate) struct ProducerIdBlock {
 
 /// A parsed slot file and the transactional id for which it was read.
 pub(super) struct OpenSlot<'o> {
-    id: &'o str,
+    pub(super) id: &'o str,
     path: String,
     pub(super) slot: Slot,
+}
+
+impl<'o> OpenSlot<'o> {
+    /// `None` if the file cannot be read or decoded.
+    pub(super) fn read(context: &HandlerContext<'_>, id: &'o str) -> Option<Self> {
+        let path = format!("txn_state/slot-{}.json", txn_slot(id, context.env.slots));
+        let mut slot = match context.read(&path) {
+            None if context.env.volume_lost => return None,
+            None => Slot::default(),
+            Some(text) => read_slot(&text)?,
+        };
+        if !context.has(Behaviour::AcknowledgesMarkers) {
+            slot.entries.values_mut().for_each(|own| (own.sequence, own.markers_sent_ms) = (0, 0));
+        }
+        Some(Self { id, path, slot })
+    }
 }
 
 impl Broker {
     /// Applies `add` to the producer's transaction, opening one if necessary.
     pub(super) fn add(
-        &self,
+        &mut self,
         context: &mut HandlerContext<'_>,
         producer: &Producer,
         add: impl FnOnce(&mut Transaction),
     ) -> Result<&'static RuleRef, TxnError> {
         let (mut open, mut entry) = self.validate_producer(context, producer)?;
+        self.try_completing(context, &mut open, &mut entry);
         if entry.is_prepared() {
             let rule = if entry.is_stuck(context) { rules::STUCK } else { rules::PRODUCER };
             return Err((ErrorCode::ConcurrentTransactions, rule));
@@ -52,14 +71,33 @@ impl Broker {
         if entry.state != TransactionState::Ongoing {
             entry.state = TransactionState::Ongoing;
             entry.ongoing_since_ms = context.unix_ms;
+            let counts = context.has(Behaviour::AcknowledgesMarkers);
+            (entry.sequence, entry.markers_sent_ms) =
+                (entry.sequence.saturating_add(counts.into()), 0);
         }
         add(&mut entry);
         self.store(context, &mut open, entry, rules::TXN_ADD)?;
         Ok(rules::TXN_ADD)
     }
 
-    /// Writes the markers of a prepared transaction, marks it complete and clears its partitions
-    /// and groups.
+    /// Lets a request complete a transaction that it finds prepared, if the release does that.
+    pub(super) fn try_completing(
+        &mut self,
+        context: &mut HandlerContext<'_>,
+        open: &mut OpenSlot<'_>,
+        entry: &mut Transaction,
+    ) {
+        if entry.is_prepared()
+            && context.has(Behaviour::AcknowledgesMarkers)
+            && self.complete(context, open, entry.clone()).is_ok()
+            && let Some(stored) = open.slot.entries.get(open.id)
+        {
+            entry.clone_from(stored);
+        }
+    }
+
+    /// Writes the markers of a prepared transaction. Unless it must wait for them, it then marks it complete, and clears
+    /// its partitions and groups.
     pub(super) fn complete(
         &mut self,
         context: &mut HandlerContext<'_>,
@@ -67,17 +105,21 @@ impl Broker {
         mut entry: Transaction,
     ) -> Result<(), TxnError> {
         let commit = entry.state == TransactionState::PrepareCommit;
-        if context.has(Behaviour::ResolvesOffsetsFirst) {
-            self.resolve_offsets(context, &entry.groups, entry.producer_id, commit)?;
+        if !context.has(Behaviour::AcknowledgesMarkers) {
+            if context.has(Behaviour::ResolvesOffsetsFirst) {
+                self.resolve_offsets(context, &entry.groups, entry.producer_id, commit)?;
+            }
+            self.send_markers(context, &entry.marker(open.id))?;
+        } else if !self.await_markers(context, open, &mut entry)? {
+            return Ok(());
         }
-        self.send_markers(context, open.id, &entry, commit)?;
         entry.state = end_states(commit).1;
-        entry.partitions = Vec::new();
-        entry.groups = Vec::new();
+        (entry.partitions, entry.groups) = (Vec::new(), Vec::new());
+        (entry.ongoing_since_ms, entry.markers_sent_ms) = (0, 0);
         self.store(context, open, entry, rules::TXN_END)
     }
 
-    /// Commits or discards the offsets that the producer has pending on this broker.
+    /// Commits or discards the offsets that the producer has staged.
     pub(super) fn resolve_offsets(
         &mut self,
         context: &mut HandlerContext<'_>,
@@ -86,8 +128,9 @@ impl Broker {
         commit: bool,
     ) -> Result<(), TxnError> {
         for group in groups {
-            let (view, group) = ((self.fence(), self.accepts(group)), Arc::from(&**group));
-            if !(self.offsets).end_transaction(context, &group, producer, commit, view) {
+            let ending =
+                Ending { producer, commit, fence: self.fence(), is_own: self.accepts(group) };
+            if !self.offsets.end_transaction(context, &Arc::from(&**group), ending) {
                 return Err((ErrorCode::CoordinatorNotAvailable, rules::WRITE_REFUSED));
             }
         }
@@ -120,6 +163,9 @@ impl Broker {
                 // A failed write is retried on the reaper's next run.
                 let _ = self.reap_one(context, &id);
             }
+        }
+        if context.has(Behaviour::AcknowledgesMarkers) {
+            drop_stale_acks(context);
         }
     }
 
@@ -157,14 +203,7 @@ impl Broker {
         if !self.accepts_transaction(id) {
             return Err((ErrorCode::NotCoordinator, rules::COORDINATES_TXN));
         }
-        let path = format!("txn_state/slot-{}.json", txn_slot(id, context.env.slots));
-        let slot = match context.read(&path) {
-            None if context.env.volume_lost => None,
-            None => Some(Slot::default()),
-            Some(text) => read_slot(&text),
-        };
-        let slot = slot.ok_or((ErrorCode::CoordinatorNotAvailable, rules::SLOT))?;
-        Ok(OpenSlot { id, path, slot })
+        OpenSlot::read(context, id).ok_or((ErrorCode::CoordinatorNotAvailable, rules::SLOT))
     }
 
     /// Reads the producer's transaction state and validates its producer id and epoch.

@@ -30,10 +30,14 @@ pub enum Version {
     #[strum(serialize = "0.3.7")]
     V0_3_7,
     /// kaas-rs/kaas-broker 0e1cd103.
-    #[default]
     #[serde(rename = "0.3.63")]
     #[strum(serialize = "0.3.63")]
     V0_3_63,
+    /// kaas-rs/kaas-broker 12913fd.
+    #[default]
+    #[serde(rename = "0.3.68")]
+    #[strum(serialize = "0.3.68")]
+    V0_3_68,
 }
 
 /// The three numbers of any release of kaas, modelled or not.
@@ -64,11 +68,19 @@ pub enum Behaviour {
     ResolvesOffsetsFirst,
     /// A broker renames a marker that it cannot parse, and does not read it again.
     SetsMarkersAside,
+    /// The first batch of a transaction on a partition is checked against its slot.
+    ChecksProduce,
+    /// A listener loads a renewed certificate without a restart.
+    ReloadsCertificates,
+    /// A transaction stays prepared until its markers are acknowledged. They are forwarded, and sent again.
+    AcknowledgesMarkers,
+    /// A transaction's offsets are staged in the group's file, and not in memory.
+    StagesInFile,
 }
 
 impl Version {
     /// Oldest first.
-    pub const ALL: [Self; 2] = [Self::V0_3_7, Self::V0_3_63];
+    pub const ALL: [Self; 3] = [Self::V0_3_7, Self::V0_3_63, Self::V0_3_68];
     /// What a stored scenario, link or document means if it names no version.
     pub const UNNAMED: Self = Self::V0_3_7;
 
@@ -77,6 +89,7 @@ impl Version {
         match self {
             Self::V0_3_7 => Tag([0, 3, 7]),
             Self::V0_3_63 => Tag([0, 3, 63]),
+            Self::V0_3_68 => Tag([0, 3, 68]),
         }
     }
 
@@ -107,6 +120,10 @@ impl Behaviour {
             | Self::FencesLikeKafka
             | Self::ResolvesOffsetsFirst
             | Self::SetsMarkersAside => Tag([0, 3, 8])..=Tag([0, 3, 63]),
+            Self::ChecksProduce => Tag([0, 3, 64])..=Tag([0, 3, 64]),
+            Self::ReloadsCertificates => Tag([0, 3, 65])..=Tag([0, 3, 65]),
+            Self::AcknowledgesMarkers => Tag([0, 3, 67])..=Tag([0, 3, 67]),
+            Self::StagesInFile => Tag([0, 3, 68])..=Tag([0, 3, 68]),
         }
     }
 }

@@ -100,5 +100,6 @@ const SETS: &[&str] = &[
     "kaas-rule-variants",
     "kaas-proposals",
     "kaas-0.3.63",
+    "kaas-0.3.68",
     "incidents",
 ];

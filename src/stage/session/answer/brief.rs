@@ -164,7 +164,12 @@ impl RunSummary {
         (!self.exposed.is_empty()).then(|| {
             (
                 risk(keys::BRIEF_OFFSETS_RISK, &self.exposed, self.design),
-                is_race.then(|| count(not_lost, self.exposed.len())),
+                is_race.then(|| {
+                    let moves = self.needs_replaced_pod.then(|| keys::BRIEF_POD_LEAVES.into());
+                    moves
+                        .into_iter()
+                        .fold(count(not_lost, self.exposed.len()), orrery_measure::answer::then)
+                }),
             )
         })
     }

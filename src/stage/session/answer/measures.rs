@@ -8,7 +8,7 @@ use orrery_model::base::collect::Collect;
 use orrery_model::client::State;
 use orrery_model::kaas::cluster::Committer;
 
-use super::exposure::exposed_groups;
+use super::exposure::Search;
 use super::run_summary::RunSummary;
 use crate::view::inspect::{dropped_until, listed};
 use crate::{Run, Session};
@@ -42,7 +42,7 @@ impl Session {
                 && run.playback().last_state().clients().is_empty();
             let exposed = match is_known {
                 true => summary.exposed.clone(),
-                false => exposed_groups(self, run, actions.clone(), Some(committer)),
+                false => Search::new(self, run, actions.clone(), Some(committer)).exposed().losses,
             };
             let mut groups = exposed.into_keys().into_set();
             groups.extend(summary.harms.lost.iter().cloned());

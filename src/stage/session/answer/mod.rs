@@ -18,7 +18,9 @@ mod limit;
 mod measures;
 mod narration;
 mod reason;
+mod releases;
 mod report;
+mod risky_moves;
 mod run_summary;
 mod scope;
 mod setup;
@@ -44,6 +46,7 @@ pub use self::brief::{Brief, MainCost};
 pub use self::caption::Caption;
 pub use self::contrast::Contrast;
 pub use self::report::ScenarioAnswer;
+pub use self::risky_moves::{CausedMove, RiskyMoves};
 pub use self::sole_action::SoleAction;
 pub use self::words::{consumer_failure, time as told_time};
 

@@ -15,7 +15,7 @@ use orrery_model::protocol::rules::Rules;
 use orrery_scenario::Flavor;
 
 use super::explanation::Explanation;
-use super::exposure::exposed_groups;
+use super::exposure::{Exposed, Search};
 use super::harm::{Harm, Harms, Row, SwitchedOff};
 use super::limit::{Limit, NAMES_MAX, qualify};
 use super::measures::busiest;
@@ -45,6 +45,8 @@ pub(super) struct RunSummary {
     pub(super) early_commits: BTreeSet<Arc<str>>,
     /// The groups that can lose offsets on real kaas, and have not in this run.
     pub(super) exposed: BTreeMap<Arc<str>, Loss>,
+    /// Whether some of them are so only if a replaced pod leaves the broker list.
+    pub(super) needs_replaced_pod: bool,
     /// The rules of this run.
     pub(super) design: Rules,
     /// Whether a rolling restart has just ended.
@@ -62,7 +64,7 @@ pub(super) struct RunSummary {
 }
 
 /// The run with the start of the scope as its baseline, the actions that the scope names, and their outcome.
-fn scoped(session: &Session, run: &Run, scope: &Scope) -> (Run, Vec<usize>, Outcome) {
+pub(super) fn scoped(session: &Session, run: &Run, scope: &Scope) -> (Run, Vec<usize>, Outcome) {
     let mut run = run.clone();
     let [kaas, kafka] = session.timeline.frames_before(scope.first);
     let is_first = run.flavor() == session.primary().flavor();
@@ -81,18 +83,14 @@ fn is_measured(session: &Session, outcome: &Outcome) -> bool {
 }
 
 /// The groups that can lose offsets, and have not lost any in this run.
-fn still_exposed(
-    session: &Session,
-    run: &Run,
-    scope: &Scope,
-    outcome: &Outcome,
-) -> BTreeMap<Arc<str>, Loss> {
+fn still_exposed(session: &Session, run: &Run, scope: &Scope, outcome: &Outcome) -> Exposed {
     if !is_measured(session, outcome) {
-        return BTreeMap::new();
+        return Exposed::default();
     }
-    let mut exposed = exposed_groups(session, run, scope.first..session.actions_started(), None);
+    let mut exposed =
+        Search::new(session, run, scope.first..session.actions_started(), None).exposed();
     for id in offsets_overwritten(run.simulation(), scope.start) {
-        exposed.remove(&id);
+        exposed.losses.remove(&id);
     }
     exposed
 }
@@ -105,7 +103,7 @@ impl RunSummary {
         scope: &Scope,
     ) -> BTreeMap<Arc<str>, Loss> {
         let (run, _, outcome) = scoped(session, run, scope);
-        still_exposed(session, &run, scope, &outcome)
+        still_exposed(session, &run, scope, &outcome).losses
     }
 
     pub(super) fn new(session: &Session, run: &Run, scope: &Scope) -> Self {
@@ -132,7 +130,8 @@ impl RunSummary {
         };
         let outage_ms = if is_measured { outage() } else { 0 };
         let early_commits = early_commits(run.events(), scope.start);
-        let exposed = still_exposed(session, &run, scope, &outcome);
+        let Exposed { losses: exposed, needs_replaced_pod } =
+            still_exposed(session, &run, scope, &outcome);
         harms.trace.can_skip_more = !exposed.is_empty();
         let skipped = run.skipped().into_iter();
         let skipped = skipped.filter(|(action, _)| (scope.first..started).contains(action));
@@ -144,6 +143,7 @@ impl RunSummary {
             start: scope.start,
             early_commits,
             exposed,
+            needs_replaced_pod,
             design: match run.flavor() {
                 Flavor::Kaas => session.design(),
                 Flavor::Kafka => Rules::default(),
@@ -397,11 +397,8 @@ impl RunSummary {
             let names = Vec::from_iter(self.exposed.keys().map(|id| shown(id)));
             Message::new(keys::OUTCOME_ALL_EXPOSED).with("names", names.join(", "))
         });
-        let mut actions = self.actions();
-        let has_unmoved = self.exposed.len() > self.moves
-            && actions.any(|kind| matches!(kind, ActionKind::Stop(_)));
         let notes = [
-            has_unmoved.then(|| keys::OUTCOME_POD_LEAVES.into()),
+            self.needs_replaced_pod.then(|| keys::OUTCOME_POD_LEAVES.into()),
             self.risk_condition().map(|condition| {
                 Message::new(keys::OUTCOME_OFFSETS_KAAS).with("condition", vec![condition])
             }),

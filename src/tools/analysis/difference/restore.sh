@@ -100,6 +100,8 @@ check() {
   [[ $output =~ $whole ]] && stored=$(tr ',/:' '\n,,' <<< "${BASH_REMATCH[1]}" | tr -d '"')
   ! grep -qvxFf <(echo -; echo "$stored") < "$file.committed" ||
     { fail "its offsets file lacks these offsets. Check that its consumers are stopped, and analyze a new snapshot." "其 Offset 文件中没有这些 Offset。请确认其消费者已停止，并分析一份新快照。"; return; }
+  [[ $output != *'"pending":'* ]] ||
+    { fail "its file has staged offsets of a transaction, which can replace the restored ones. Analyze a new snapshot, and follow its steps." "其文件中有事务暂存的 Offset，它们可能覆盖已恢复的 Offset。请分析一份新快照，并按其步骤操作。"; return; }
   restored
 }
 

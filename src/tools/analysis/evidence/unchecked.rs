@@ -29,6 +29,8 @@ pub enum Unchecked {
     RecentWrites { silence_ms: u64 },
     /// These Ready brokers have not answered `/healthz`, and no other shows that they could be reached.
     Healthz(Vec<String>),
+    /// A release that is later than any model has written fields whose meaning is unknown.
+    LaterFields,
 
     /// A tool reported that its command failed.
     FailedCommand(Location),
@@ -128,6 +130,7 @@ impl Unchecked {
     pub fn message(&self) -> Message {
         match self {
             Self::Gap(gap) => gap.message(),
+            Self::LaterFields => keys::VERDICT_LATER_FIELDS.into(),
             Self::OffsetsFiles => keys::VERDICT_NO_OFFSETS.into(),
             Self::FileTimes => keys::VERDICT_NO_FILE_TIMES.into(),
             Self::AllTimes => keys::VERDICT_NO_TIMES.into(),

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use orrery_input::volume::Gap;
 use orrery_measure::answer::{counted, then};
 use orrery_measure::plan::classes::{GroupClasses, Groups};
-use orrery_measure::plan::exposure::{Exposure, if_pods_are_replaced};
+use orrery_measure::plan::exposure::{Exposure, Replaced, if_pods_are_replaced};
 use orrery_measure::plan::play::{play, simulate};
 use orrery_measure::plan::{Active, Change, Consumers, Plan, ShutdownMode, impact};
 use orrery_model::base::error::ModelError;
@@ -40,6 +40,7 @@ pub(super) async fn predict<P: Progress>(
     let classes = GroupClasses::for_changes(groups, changes, design);
     let played = play(&classes, changes, design, Some(exposure), progress).await?;
     let mut exposed = played.exposed(&classes);
+    let mut separated = played.separated(&classes);
     let drops_transactions = !played.dropped.is_empty();
     let (mut plan, step_kinds) = (played.plan, played.kinds);
     plan.moved = classes.expand_moves(&plan.moved);
@@ -49,13 +50,13 @@ pub(super) async fn predict<P: Progress>(
     impact::estimate(&mut plan, &options.consumers, progress).await?;
 
     let replaced = if_pods_are_replaced(groups, changes, design, exposure, progress).await?;
-    let (also_exposed, moves) = replaced.unwrap_or((Vec::new(), plan.moves));
+    let replaced = replaced.unwrap_or(Replaced { moves: plan.moves, ..Replaced::default() });
+    let moves = replaced.moves;
     // Whether a pod leaves the broker list depends on timing, so these groups can move too.
-    exposed.extend(also_exposed);
-    let mut moved = plan.steps.iter().flat_map(|step| &step.moved);
-    let is_every_move = moved.all(|one| exposed.contains(&one.group_id));
-    let risk = (start.version.select(Behaviour::LoadsOnUse, keys::PLAN_REASON_LOSS))
-        .with("state", if is_every_move { "all" } else { "some" });
+    exposed.extend(replaced.exposed);
+    separated.extend(replaced.separated);
+    separated.retain(|pair| !start.accepted_separations.contains(pair));
+    let risk = start.version.select(Behaviour::LoadsOnUse, keys::PLAN_REASON_LOSS);
     let dropped = drops_transactions.then(|| keys::PLAN_REASON_TRANSACTIONS.into());
     exposed.retain(|id| !start.accepted.contains(id));
     let may_commit =
@@ -110,6 +111,7 @@ pub(super) async fn predict<P: Progress>(
         exposed: exposed.iter().map(|id| id.to_string()).collect(),
         committing: exposed.iter().filter(may_commit).map(ToString::to_string).collect(),
         risk: Some(dropped.into_iter().fold(risk, then)),
+        separated,
         step_kinds,
         without_moves: about_moves(
             if start.gaps.is_empty() {

@@ -18,8 +18,9 @@ use crate::detectors::kaas::transactions::staged_offsets;
 use crate::evidence::Snapshot;
 use crate::evidence::clock::Clock;
 use crate::evidence::unchecked::Unchecked;
-use crate::ignore::{Ignore, Subject};
+use crate::ignore::{Field, Ignore, Subject};
 use crate::problem::Problem;
+use crate::registry;
 
 /// The cluster at the start, and what its snapshot shows and lacks.
 #[derive(Clone, Debug)]
@@ -44,6 +45,10 @@ pub struct PlanStart {
     pub committing: Option<BTreeSet<String>>,
     /// The groups whose risk in a move the user has accepted.
     pub accepted: BTreeSet<Arc<str>>,
+    /// The transactional ids with their groups, for which the user has accepted that they part.
+    pub accepted_separations: BTreeSet<(String, String)>,
+    /// Whether any producer has a transactional id.
+    pub has_transactions: bool,
 }
 
 impl From<Start> for PlanStart {
@@ -59,6 +64,8 @@ impl From<Start> for PlanStart {
             has_stateful_set: false,
             committing: None,
             accepted: BTreeSet::new(),
+            accepted_separations: BTreeSet::new(),
+            has_transactions: false,
         }
     }
 }
@@ -129,6 +136,8 @@ impl PlanStart {
                 staged_offsets,
             },
             accepted: BTreeSet::new(),
+            accepted_separations: BTreeSet::new(),
+            has_transactions: volume.has_transactions(),
         })
     }
 
@@ -144,6 +153,9 @@ impl PlanStart {
             let exempt = self.cluster.groups.extract_if(.., |id, _| ignore.exempt_group(id));
             self.has_exempt_groups = exempt.count() > 0;
             (self.cluster.staged_offsets).retain(|(_, group)| !ignore.exempt_group(group));
+            let pairs = self.cluster.staged_offsets.iter();
+            self.accepted_separations =
+                pairs.filter(|pair| ignore.exempt(&separation(pair))).cloned().into_set();
             let entries = &mut Arc::make_mut(&mut self.cluster.assignment).consumer_groups;
             entries.retain(|entry| !ignore.exempt_group(&entry.group_id));
             let ids =
@@ -152,4 +164,10 @@ impl PlanStart {
                 ids.filter(|id| ignore.exempt(&Subject::at_risk(id))).cloned().into_set();
         }
     }
+}
+
+/// The risk that a transactional id and its group end up on different brokers.
+pub(super) fn separation((id, group): &(String, String)) -> Subject {
+    let subject = Subject::of_group(group, registry::TRANSACTION_GROUP_ELSEWHERE);
+    subject.with(Field::Transaction, id.as_str())
 }

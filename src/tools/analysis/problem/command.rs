@@ -4,6 +4,7 @@ use orrery_input::tables::UNNAMED_GROUP;
 use orrery_measure::answer::{Command, ResetTo};
 use orrery_model::base::collect::grouped;
 
+use super::facts::MarkerType;
 use super::{NO_BROKER, Problem};
 use crate::ignore::Subject;
 use crate::remedy::Action;
@@ -27,6 +28,10 @@ impl Problem {
             }
             Action::Members if self.groups.is_empty() => None,
             Action::Repair => Some(Command::RepairFile(shown(Some(&self.file)), facts.fix?)),
+            Action::ListResumeOffsets => Some(Command::ListResumeOffsets {
+                file: shown(Some(&self.file)),
+                has_staged: facts.marker == Some(MarkerType::Commit),
+            }),
             Action::Reset(ResetTo::PartitionStart)
                 if !self.is_redacted && self.parts.iter().any(|part| part.place().is_some()) =>
             {

@@ -36,6 +36,8 @@ pub(crate) struct Facts {
     /// The coordinator of that transaction, or of the group whose offsets file needs a repair.
     pub coordinator: Option<Arc<str>>,
     pub marker: Option<MarkerType>,
+    /// A number that gives the transactional id the coordinator of its group, if it is appended.
+    pub suffix: Option<u32>,
     /// Whether the coordinator still retries the marker.
     pub is_resent: bool,
     /// The lag in records of the partition or member that is far behind the others.
@@ -58,7 +60,7 @@ pub(crate) struct Facts {
     pub accepts: Vec<String>,
 }
 
-/// How a queued marker ends its transaction.
+/// How a transaction has ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "lowercase")]
 pub(crate) enum MarkerType {
@@ -89,6 +91,7 @@ impl Facts {
             transaction,
             coordinator,
             marker: _,
+            suffix: _,
             is_resent: _,
             skewed_lag: _,
             skew: _,
@@ -148,7 +151,9 @@ impl Facts {
             Some(Skew::HotPartition { partition }) => Some(partition.to_string()),
             _ => None,
         };
+        let suffix = self.suffix.map(|number| number.to_string());
         let all = [
+            ("suffix", suffix.as_deref().or(kind.separates_group().then_some("none"))),
             ("broker", self.broker.as_deref()),
             ("home", self.home.as_deref()),
             ("coordinator", self.coordinator.as_deref()),
@@ -285,9 +290,17 @@ impl Problem {
 
     pub(crate) fn with_marker(mut self, marker: MarkerType, is_resent: bool) -> Self {
         self.facts_mut().is_resent = is_resent;
-        self.facts_mut().marker = Some(marker);
-        self.with("which", <&str>::from(marker))
-            .with("state", if is_resent { "prepared" } else { "complete" })
+        self.with_outcome(marker).with("state", if is_resent { "prepared" } else { "complete" })
+    }
+
+    pub(crate) fn with_outcome(mut self, outcome: MarkerType) -> Self {
+        self.facts_mut().marker = Some(outcome);
+        self.with("which", <&str>::from(outcome))
+    }
+
+    pub(crate) fn with_suffix(mut self, suffix: Option<u32>) -> Self {
+        self.facts_mut().suffix = suffix;
+        self.with("suffix", suffix.map_or_else(|| "none".to_owned(), |number| number.to_string()))
     }
 
     pub(crate) fn with_skewed_lag(mut self, lag: u64) -> Self {

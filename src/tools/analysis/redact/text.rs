@@ -203,6 +203,7 @@ const SAFE_ARGS: &[&str] = &[
     "rule",
     "stamp",
     "state",
+    "suffix",
     "tag",
     "time",
     "timeout",
@@ -212,7 +213,7 @@ const SAFE_ARGS: &[&str] = &[
     "which",
 ];
 /// JSON field names used by kaas.
-pub(super) const FIELDS: [&str; 34] = [
+pub(super) const FIELDS: [&str; 37] = [
     "assignmentVersion",
     "assignment_version",
     "broker",
@@ -233,12 +234,14 @@ pub(super) const FIELDS: [&str; 34] = [
     "lastEpoch",
     "lastPid",
     "lastSeen",
+    "markersSentMs",
     "metadata",
     "nextBlock",
     "offsets",
     "ongoingSinceMs",
     "partition",
     "partitions",
+    "pending",
     "pid",
     "producerEpoch",
     "producerId",
@@ -247,4 +250,5 @@ pub(super) const FIELDS: [&str; 34] = [
     "topic",
     "transactionTimeoutMs",
     "transactionalId",
+    "txnSeq",
 ];

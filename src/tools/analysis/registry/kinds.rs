@@ -127,6 +127,10 @@ kinds! {
     OFFSETS_UNDER_OLD_NAME { name: "offsets-under-old-name", system: Kaas(With(EscapesFileNames)), seen_in: OneSnapshot, severity: Error,
         urgency: ActNow, restart: Allows, outage: No, stage: Files, loss: No, heading: "hidden-offsets",
         texts: Some([FINDING_OFFSETS_UNDER_OLD_NAME, FINDING_OFFSETS_UNDER_OLD_NAME_ADVICE]), steps: &[Say(STEP_STOP_HIDDEN), Run(STEP_RENAME_OFFSETS, Rename), START_CONSUMERS, CHECK_RESULT] }
+    STAGED_OFFSETS_STRANDED { name: "staged-offsets-stranded", system: Kaas(With(StagesInFile)), seen_in: OneSnapshot, severity: Error,
+        urgency: ActNow, restart: Holds, outage: No, stage: Files, loss: No, heading: "stranded-offsets",
+        texts: Some([FINDING_STAGED_OFFSETS_STRANDED, FINDING_STAGED_OFFSETS_STRANDED_ADVICE]), steps: &[
+            Say(STEP_STOP_STRANDED), SAVE_FILE, Run(STEP_LIST_STRANDED, ListResumeOffsets), Run(STEP_REPLACE_GROUP, ReplaceGroup), Say(STEP_SAME_COORDINATOR), START_CONSUMERS, CHECK_RESULT] }
     GROUP_HAS_TWO_ENTRIES { name: "group-has-two-entries", system: Kaas(All), seen_in: OneSnapshot, severity: Error,
         urgency: ActSoon, restart: Allows, outage: No, stage: Files, loss: No, heading: "conflicting-pins",
         texts: Some([FINDING_GROUP_HAS_TWO_ENTRIES, FINDING_GROUP_HAS_TWO_ENTRIES_ADVICE]), steps: &[Say(STEP_WAIT_FOR_REBALANCE), Follow(NEW_ASSIGNMENT)] }
@@ -190,9 +194,9 @@ kinds! {
     GROUP_IN_SUBDIRECTORY { name: "group-in-subdirectory", system: Kaas(Without(EscapesFileNames)), seen_in: OneSnapshot, severity: Warning,
         urgency: ActSoon, restart: Allows, outage: No, stage: Rest, loss: No, heading: "unstored-commits",
         texts: Some([FINDING_GROUP_IN_SUBDIRECTORY, FINDING_GROUP_IN_SUBDIRECTORY_ADVICE]), steps: &[Say(STEP_KEEP_DIRECTORY), Or(STEP_OR_OTHER_ID, Members)] }
-    TRANSACTION_GROUP_ELSEWHERE { name: "transaction-group-elsewhere", system: Kaas(All), seen_in: OneSnapshot, severity: Warning,
+    TRANSACTION_GROUP_ELSEWHERE { name: "transaction-group-elsewhere", system: Kaas(By(StagesInFile)), seen_in: OneSnapshot, severity: Warning,
         urgency: ActSoon, restart: Allows, outage: No, stage: Rest, loss: No, heading: "unstored-commits",
-        texts: Some([FINDING_TRANSACTION_GROUP_ELSEWHERE, FINDING_TRANSACTION_GROUP_ELSEWHERE_ADVICE]), steps: &[Advice(Nothing)] }
+        texts: Some([FINDING_TRANSACTION_GROUP_ELSEWHERE, FINDING_TRANSACTION_GROUP_ELSEWHERE_ADVICE]), steps: &[ByBehaviour { of: StagesInFile, without: &[Advice(Nothing)], with: &[Say(STEP_SAME_COORDINATOR)] }] }
     ENTRY_NAMES_DRAINING_BROKER { name: "entry-names-draining-broker", system: Kaas(All), seen_in: OneSnapshot, severity: Warning,
         urgency: ActSoon, restart: Allows, outage: No, stage: Rest, loss: No, heading: "draining",
         texts: Some([FINDING_ENTRY_NAMES_DRAINING_BROKER, FINDING_ENTRY_NAMES_DRAINING_BROKER_ADVICE]), steps: &[Unless(STEP_UNLESS_RESTARTING), Follow(NEW_ASSIGNMENT)] }
@@ -504,7 +508,7 @@ kinds! {
     OFFSETS_FILE_WITHOUT_OFFSETS { name: "offsets-file-without-offsets", system: Kaas(All), seen_in: OneSnapshot,
         texts: Some([FINDING_OFFSETS_FILE_WITHOUT_OFFSETS, FINDING_OFFSETS_FILE_WITHOUT_OFFSETS_ADVICE]), steps: &[Advice(Nothing)] }
     OFFSETS_UNKNOWN_FIELD { name: "offsets-unknown-field", system: Kaas(All), seen_in: OneSnapshot,
-        texts: Some([FINDING_OFFSETS_UNKNOWN_FIELD, FINDING_OFFSETS_UNKNOWN_FIELD_ADVICE]), steps: &[Advice(Nothing)] }
+        texts: Some([FINDING_OFFSETS_UNKNOWN_FIELD, FINDING_ASSIGNMENT_UNKNOWN_FIELD_ADVICE]), steps: &[Advice(Nothing)] }
     OFFSETS_WHITE_SPACE { name: "offsets-white-space", system: Kaas(All), seen_in: OneSnapshot,
         texts: Some([FINDING_OFFSETS_WHITE_SPACE, FINDING_OFFSETS_WHITE_SPACE_ADVICE]), steps: &[Advice(Nothing)] }
     PATHS_OUTSIDE { name: "paths-outside", system: Kaas(All), seen_in: OneSnapshot,

@@ -296,6 +296,11 @@ impl Kind {
         self.is_like(OFFSETS_FILE_REFUSED)
     }
 
+    /// Whether a transaction's offsets do not reach its group.
+    pub(crate) fn separates_group(&self) -> bool {
+        [STAGED_OFFSETS_STRANDED, TRANSACTION_GROUP_ELSEWHERE].contains(&self)
+    }
+
     /// Whether its steps write the producer id file of its broker.
     pub(crate) fn raises_next_block(&self) -> bool {
         actions(self.steps).contains(&Action::NextBlock)

@@ -74,6 +74,10 @@ pub enum Action {
     Reset(ResetTo),
     /// Saves the offsets of that group in a file that a reset can commit.
     ExportGroup,
+    /// Saves the offsets from which that kaas group should resume in such a file.
+    ListResumeOffsets,
+    /// Deletes that group, and commits that file.
+    ReplaceGroup,
     /// Prints its offsets file on kaas.
     PrintOffsets,
     /// Deletes its offsets of one topic.
@@ -137,6 +141,8 @@ impl Action {
             Self::Restart => delete_pod(broker, &[]),
             Self::Reset(to) => Command::Reset { group, topic: None, partitions: Vec::new(), to },
             Self::ExportGroup => Command::ExportGroup,
+            Self::ListResumeOffsets => Command::ListResumeOffsets { file, has_staged: false },
+            Self::ReplaceGroup => Command::ReplaceGroup(group),
             Self::PrintOffsets => Command::PrintOffsets(group),
             Self::DeleteOffsets => Command::DeleteOffsets,
         })

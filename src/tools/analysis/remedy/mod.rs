@@ -90,7 +90,7 @@ pub enum Remedy<'a> {
     },
     /// Scales kaas to this number of pods.
     Scale(u32, Command),
-    CheckCertificate,
+    CheckCertificate(RunningVersion),
     MakeChanges {
         count: usize,
         command: Command,
@@ -275,8 +275,10 @@ impl Remedy<'_> {
                 ];
                 Step::new(text).noting(remarks.into_iter().flatten()).running(command.clone())
             }
-            Self::CheckCertificate => {
-                run(keys::PLAN_DO_CHECK_CERTIFICATE, Command::CheckCertificate)
+            Self::CheckCertificate(version) => {
+                let text =
+                    version.select(Behaviour::ReloadsCertificates, keys::PLAN_DO_CHECK_CERTIFICATE);
+                Step::new(text).running(Command::CheckCertificate)
             }
             Self::Scale(pods, command) => {
                 Step::new(Message::new(keys::PLAN_DO_SCALE).with("count", *pods))

@@ -84,6 +84,7 @@ impl Known<'_> {
             ("partition", "$PARTITION"),
             ("high", "$OLD_BLOCK"),
             ("which", "any"),
+            ("suffix", "none"),
             ("state", "needed"),
             ("cause", "unknown"),
         ];

@@ -26,6 +26,8 @@ pub(crate) enum Headline {
     RollingOut,
     VolumeIncomplete,
     VolumeHealthy,
+    /// The same, for a release that is later than any model.
+    HealthyIfAlike,
 
     /// Several descriptions show that the group has not committed for so long, despite a lag.
     Stalled {
@@ -111,6 +113,7 @@ impl Assessment {
             Headline::UnlistedBroker => self.with_counts(keys::VERDICT_UNLISTED_BROKER),
             Headline::RollingOut => keys::VERDICT_ROLLING_OUT.into(),
             Headline::VolumeIncomplete => self.with_counts(keys::VERDICT_INCOMPLETE),
+            Headline::HealthyIfAlike => keys::VERDICT_HEALTHY_IF_ALIKE.into(),
             Headline::VolumeHealthy => self.with_counts(keys::VERDICT_HEALTHY),
             Headline::Stalled { group, ms } => Message::new(keys::TABLES_STALLED)
                 .with("group", group.as_str())

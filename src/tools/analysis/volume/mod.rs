@@ -17,7 +17,7 @@ pub use orrery_input::Repair;
 pub use orrery_input::policy::{LAYOUT, Layout, is_at_top, may_open};
 pub use orrery_input::volume::{
     AssignmentFile, BrokerFile, Content, File, FileKind, FileView, Gap, GroupFile, NOT_UTF8,
-    Reader, RunningVersion, SlotFile, Stray, StrayKind, Volume,
+    Reader, RunningVersion, SlotFile, Stray, StrayKind, VersionSource, Volume,
 };
 
 pub use crate::detectors::kaas::assignment::lint;

@@ -49,10 +49,7 @@ fn storage_note(volume: &Volume, group: &str) -> Option<Message> {
 
 /// A completed transaction no longer names its groups, so it may have committed for any group.
 fn transaction_note(volume: &Volume) -> Option<Message> {
-    let mut slots = volume.slots.iter().filter_map(|file| file.content.loaded());
-    slots
-        .any(|slot| !slot.entries.is_empty())
-        .then(|| Message::new(keys::EXPLAIN_TRANSACTIONAL_OFFSETS))
+    volume.has_transactions().then(|| Message::new(keys::EXPLAIN_TRANSACTIONAL_OFFSETS))
 }
 
 /// A group that has not committed under the current assignment may have moved without rejoining.

@@ -301,7 +301,7 @@ impl Incident {
             .with("members", self.members())
             .with("partitions", self.partitions());
         let candidates = [
-            (facts.flavor.is_none(), Message::new(system)),
+            (facts.flavor.is_none(), system),
             (
                 facts.protocol.is_none() && self.protocol() == Protocol::Classic,
                 Message::new(keys::ASSUME_CLASSIC),

@@ -86,7 +86,7 @@ impl Extras {
     #[must_use]
     pub fn target_of(copies: &[&Self], paths: Vec<String>, ignore: Vec<String>) -> Target {
         let source = copies.iter().rev().find_map(|extras| extras.source.clone());
-        // One option cannot describe both sides of an upgrade.
+        // The option would also overrule the image tags of the other snapshots.
         let mut named = copies.iter().map(|extras| extras.named_version());
         let given_version = named.next().flatten().filter(|one| named.all(|own| own == Some(*one)));
         Target { source, paths, ignore, given_version, asks_for_namespace: false }
@@ -98,10 +98,10 @@ impl Extras {
         Self::target_of(&[self], Vec::new(), Vec::new())
     }
 
-    /// The release that the user has named last.
+    /// The release that the user has named. One option cannot describe both sides of an upgrade, so the recorded one wins.
     #[must_use]
     pub fn named_version(&self) -> Option<Version> {
-        self.given_version.or(self.recorded_version)
+        self.recorded_version.or(self.given_version)
     }
 
     /// A topic that is created again gets a new id. A broker before 2.8 has only the zero id.

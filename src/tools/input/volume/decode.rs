@@ -19,6 +19,9 @@ impl Volume {
         let whole = path.clone();
         let names = components(&whole);
         let strays = &mut self.strays;
+        if names.first() == Some(&"marker_queue") {
+            self.ackers.get_or_insert_default();
+        }
         match names.as_slice() {
             ["assignment.json.tmp"] => strays.push(stray(path, file)),
             [folder] if LAYOUT.folders.contains(folder) => {
@@ -41,6 +44,12 @@ impl Volume {
             ["producer_fences", name] => {
                 let broker = between("from-", name, ".json");
                 add_broker_file(&mut self.fences, strays, broker, path, file, Fences::parse);
+            }
+            ["marker_queue", "acks", name] if name.ends_with(".json") => {
+                self.acks.extend(file.text.and_then(|text| Marker::parse_ack(&text).ok()));
+            }
+            ["marker_queue", "ackers", name] if let Some(id) = name.strip_suffix(".json") => {
+                self.ackers.get_or_insert_default().insert(id.to_owned());
             }
             ["marker_queue", inbox, name] => {
                 let broker = inbox.strip_prefix("to-").filter(|_| name.ends_with(".json"));

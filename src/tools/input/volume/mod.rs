@@ -20,7 +20,9 @@ use orrery_model::base::json::JsonError;
 use orrery_model::base::messages::Locale;
 use orrery_model::kaas::assignment::{Assignment, Decoder, JsonIndex};
 use orrery_model::kaas::offsets::OffsetsFile;
-use orrery_model::kaas::transaction_files::{Fences, Marker, ProducerIds, Slot};
+use orrery_model::kaas::transaction_files::{
+    Fences, Marker, ProducerIds, Slot, Transaction, places,
+};
 
 pub use self::file::{File, FileKind, FileView, NOT_UTF8};
 pub use self::gaps::Gap;
@@ -52,6 +54,10 @@ pub struct Volume {
     pub fences: Vec<BrokerFile<Fences>>,
     /// Markers, sorted by path; the broker is the one that should apply them.
     pub markers: Vec<BrokerFile<Marker>>,
+    /// The acknowledgements of markers. Like kaas, it skips those that it cannot decode.
+    pub acks: Vec<Marker>,
+    /// The brokers that acknowledge markers. `None` if the snapshot has no `marker_queue`.
+    pub ackers: Option<BTreeSet<String>>,
     /// Everything else inside the known directories, sorted by path.
     pub strays: Vec<Stray>,
     /// Coordination directories that could not be listed completely, each with the reason (`None`:
@@ -238,6 +244,20 @@ impl Volume {
             .accepted()
             .is_some_and(|assignment| assignment.entries_of(group_id).next().is_some());
         has_entry || self.file_of(group_id).is_some()
+    }
+
+    /// Whether any producer has a transactional id.
+    #[must_use]
+    pub fn has_transactions(&self) -> bool {
+        let mut slots = self.slots.iter().filter_map(|file| file.content.loaded());
+        slots.any(|slot| !slot.entries.is_empty())
+    }
+
+    /// The partitions of a prepared transaction whose markers no leader has acknowledged.
+    pub fn owed<'t>(&self, id: &str, txn: &'t Transaction) -> Vec<(&'t str, i32)> {
+        let acks = self.acks.iter().filter(|ack| ack.transactional_id == id && txn.awaits(ack));
+        let done = acks.flat_map(|ack| places(&ack.partitions)).into_set();
+        places(&txn.partitions).filter(|place| !done.contains(place)).collect()
     }
 
     /// Whether `__consumer_offsets` was listed completely.

@@ -58,22 +58,36 @@ impl RunningVersion {
 
     fn of_marks(volume: &Volume) -> Self {
         let slots = volume.slots.iter().filter_map(|file| file.content.loaded());
-        let mut transactions = slots.flat_map(|slot| slot.entries.values());
+        let transactions = slots.flat_map(|slot| slot.entries.values());
+        let mut groups = volume.groups.iter().filter_map(|file| file.content.loaded());
+        let has_ackers = volume.ackers.as_ref().map(|brokers| !brokers.is_empty());
         let mut markers = (volume.markers.iter()).filter_map(|file| file.path.rsplit('/').next());
         let marks = [
             (
                 Behaviour::FencesLikeKafka,
-                transactions.any(|one| one.last_producer_id.is_some() || one.last_epoch.is_some()),
+                transactions
+                    .clone()
+                    .any(|one| one.last_producer_id.is_some() || one.last_epoch.is_some()),
             ),
             (
                 Behaviour::SetsMarkersAside,
                 markers.any(|name| name.starts_with("c-") || name.starts_with("f-"))
                     || (volume.strays.iter()).any(|file| file.kind == StrayKind::SetAside),
             ),
+            (
+                Behaviour::AcknowledgesMarkers,
+                has_ackers == Some(true) || transactions.clone().any(|one| one.sequence > 0),
+            ),
+            (Behaviour::StagesInFile, groups.any(|file| file.staged().next().is_some())),
         ];
         let shown = marks.into_iter().filter(|(_, is_shown)| *is_shown);
         let oldest = shown.map(|(behaviour, _)| *behaviour.came_with().start()).max();
-        Self { oldest: oldest.unwrap_or(Self::ANY.oldest), ..Self::ANY }
+        let oldest = oldest.unwrap_or(Self::ANY.oldest);
+        // A broker that acknowledges markers says so in the queue as soon as it starts.
+        let first @ Tag([major, minor, patch]) = *Behaviour::AcknowledgesMarkers.came_with().end();
+        let is_before = has_ackers == Some(false) && volume.unread.is_empty() && oldest < first;
+        let newest = if is_before { Tag([major, minor, patch - 1]) } else { UNBOUNDED };
+        Self { oldest, newest, ..Self::ANY }
     }
 
     /// Whether the brokers have this behaviour. `None` if some may have it and some may not.

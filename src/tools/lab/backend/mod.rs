@@ -355,7 +355,9 @@ impl Backend {
         if std::mem::take(&mut self.markers.has_merged) {
             self.hint(keys::LAB_KAAS_MARKER_REPLACED.into());
         }
-        if event.rule == RuleId::Coordinator(kaas::rules::STAGED_ELSEWHERE)
+        if [kaas::rules::STAGED_ELSEWHERE, kaas::rules::STAGED_STRANDED]
+            .map(RuleId::Coordinator)
+            .contains(&event.rule)
             && matches!(event.what, EventKind::TransactionEnded { commit: true, .. })
         {
             self.observer.has_lost_transactional_offsets = true;

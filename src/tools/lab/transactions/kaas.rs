@@ -1,6 +1,6 @@
 //! Applies the simulated kaas' transaction events to the records.
 //!
-//! Source: kaas-rs/kaas 44f5471, end_txn.rs, marker_watcher.rs, fence_watcher.rs.
+//! Source: kaas-rs/kaas 44f5471, end_txn.rs, marker_watcher.rs, fence_watcher.rs, and kaas-rs/kaas-broker 12913fd, produce.rs.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -10,6 +10,7 @@ use orrery_model::base::time::Millis;
 use orrery_model::kaas::cluster::Cluster;
 use orrery_model::kaas::transaction_files::{Slot, TransactionState};
 use orrery_model::protocol::event::{Event, EventKind};
+use orrery_model::protocol::version::Behaviour;
 
 use crate::batch::Producer;
 use crate::records::{PartitionKey, Records};
@@ -29,7 +30,9 @@ pub(crate) struct Markers {
     /// read. The simulation's own files cannot stand for them: it has none for a partition that
     /// `assignment.json` does not list.
     queued: BTreeMap<(Arc<str>, Producer), Marker>,
-    /// Whether that has happened since this was last taken.
+    /// The markers of a release that acknowledges them, for each partition that has had no running leader since.
+    owed: Vec<(PartitionKey, Producer, bool)>,
+    /// Whether a marker was replaced since this was last taken.
     pub(crate) has_merged: bool,
     fences: BTreeMap<i64, Fence>,
     /// The slot file that was written last.
@@ -67,6 +70,21 @@ impl Markers {
         (least <= Some(epoch)).then_some(()).ok_or(ResponseError::InvalidProducerEpoch)
     }
 
+    /// Checks the first batch of a transaction on a partition.
+    pub(super) fn verify(
+        &self,
+        transaction: &str,
+        (id, epoch): Producer,
+        key: &PartitionKey,
+    ) -> Result<(), ResponseError> {
+        let known = self.transactions.get(transaction).filter(|(own, _)| *own == id);
+        let (_, partitions) = known.ok_or(ResponseError::InvalidProducerIdMapping)?;
+        if self.fences.get(&id).is_some_and(|fence| fence.epoch != epoch) {
+            return Err(ResponseError::InvalidProducerEpoch);
+        }
+        partitions.contains(key).then_some(()).ok_or(ResponseError::InvalidTxnState)
+    }
+
     pub(crate) fn observe(
         &mut self,
         event: &Event,
@@ -79,7 +97,7 @@ impl Markers {
                 self.slot = path.clone()
             }
             (EventKind::TransactionChanged { transaction, from, to, epoch }, Some(broker)) => {
-                let Some(id) = self.read(transaction, cluster) else {
+                let Some((id, are_sent)) = self.read(transaction, cluster) else {
                     return;
                 };
                 let fence = self.fences.entry(id).or_default();
@@ -91,8 +109,15 @@ impl Markers {
                         spreads_at: (event.at + 1).next_multiple_of(POLL_MS),
                     };
                 }
-                if from.starts_with("Prepare") && to.starts_with("Complete") {
-                    let commit = *to == TransactionState::CompleteCommit.as_str();
+                let is_complete = from.starts_with("Prepare") && to.starts_with("Complete");
+                let commit = to.ends_with("Commit");
+                if cluster.design().version.has(Behaviour::AcknowledgesMarkers) {
+                    let own = self.transactions.get_mut(transaction);
+                    let own = own.filter(|_| is_complete || are_sent && to.starts_with("Prepare"));
+                    let partitions = own.into_iter().flat_map(|(_, own)| std::mem::take(own));
+                    self.owed.extend(partitions.map(|key| (key, (id, *epoch), commit)));
+                    self.pay(topology, records, event.at);
+                } else if is_complete {
                     for (leader, marker) in
                         self.take_markers(transaction, (id, *epoch), commit, topology)
                     {
@@ -112,6 +137,7 @@ impl Markers {
 
     /// Lets each running broker read its markers, if that is due.
     pub(crate) fn poll(&mut self, topology: &Topology, records: &mut Records, now: Millis) {
+        self.pay(topology, records, now);
         if self.due.is_none_or(|due| due > now) {
             return;
         }
@@ -125,8 +151,19 @@ impl Markers {
         self.due = (!self.queued.is_empty()).then(|| (now + 1).next_multiple_of(POLL_MS));
     }
 
-    /// Reads a transaction from the slot file, and returns its producer id.
-    fn read(&mut self, transaction: &Arc<str>, cluster: &Cluster) -> Option<i64> {
+    /// Writes each owed marker whose partition has a running leader, and forgets those of deleted partitions.
+    fn pay(&mut self, topology: &Topology, records: &mut Records, now: Millis) {
+        self.owed.retain(|(key, producer, commit)| {
+            let is_led = topology.leader(key).is_some_and(|leader| leader.up);
+            if is_led {
+                records.write_marker(key, *producer, *commit, now);
+            }
+            !is_led && topology.partition(key).is_some()
+        });
+    }
+
+    /// Reads a transaction from the slot file. Returns its producer id, and whether its markers have been queued.
+    fn read(&mut self, transaction: &Arc<str>, cluster: &Cluster) -> Option<(i64, bool)> {
         let entry =
             Slot::parse(&cluster.file_text(&self.slot)?).ok()?.entries.remove(&**transaction)?;
         let (id, partitions) = self.transactions.entry(transaction.clone()).or_default();
@@ -138,7 +175,7 @@ impl Markers {
                 partitions.extend(topic.partitions.iter().map(|index| (name.clone(), *index)));
             }
         }
-        Some(entry.producer_id)
+        Some((entry.producer_id, entry.markers_sent_ms != 0))
     }
 
     /// The markers of a transaction, by leader.

@@ -10,7 +10,7 @@ use kafka_protocol::ResponseError;
 use kafka_protocol::records::BatchDecodeInfo;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
-use orrery_scenario::Flavor;
+use orrery_model::protocol::version::Behaviour;
 
 pub(super) use self::kaas::Markers;
 pub(super) use self::kafka::Coordinator;
@@ -29,10 +29,13 @@ impl Backend {
         batch: &BatchDecodeInfo,
     ) -> Result<(), ResponseError> {
         let producer = (batch.producer_id, batch.producer_epoch);
-        if self.flavor == Flavor::Kaas {
-            return self.markers.check_epoch(broker, producer, self.simulation().now());
-        }
         let is_open = self.records.log(key).has_open_transaction(batch.producer_id);
+        if let Ok(kaas) = self.simulation().system().kaas() {
+            self.markers.check_epoch(broker, producer, self.simulation().now())?;
+            let is_checked = kaas.design().version.has(Behaviour::ChecksProduce);
+            let first = id.filter(|_| is_checked && batch.transactional && !is_open);
+            return first.map_or(Ok(()), |id| self.markers.verify(id, producer, key));
+        }
         match (batch.transactional, id) {
             (false, _) if is_open => Err(ResponseError::InvalidTxnState),
             (false, _) => Ok(()),

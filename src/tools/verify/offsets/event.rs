@@ -99,7 +99,14 @@ impl Event {
 
     /// The others only prepare a loss.
     pub(super) const fn can_break_guarantee(&self) -> bool {
-        matches!(self, Self::Commit { .. } | Self::Fetch(_) | Self::EndTxn(_) | Self::Delete { .. })
+        matches!(
+            self,
+            Self::Commit { .. }
+                | Self::Fetch(_)
+                | Self::Stage { .. }
+                | Self::EndTxn(_)
+                | Self::Delete { .. }
+        )
     }
 
     pub(super) fn steps(&self, producer: Producer) -> Vec<Value> {

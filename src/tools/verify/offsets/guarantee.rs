@@ -13,7 +13,7 @@ pub enum Guarantee {
     StaleCommit,
     /// The new coordinator keeps what the old one stored during the move.
     LateCommit,
-    /// EndTxn keeps the other offsets.
+    /// Staging and EndTxn keep the other offsets.
     EndTxn,
     /// EndTxn erases no offset that its broker had cached when the transaction staged its own.
     MovedTransaction,

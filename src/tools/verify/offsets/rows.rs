@@ -24,11 +24,20 @@ pub struct Names {
     pub group: String,
     /// The group's first coordinator, and the broker to which it moves.
     pub brokers: [String; 2],
+    /// What has brought the group to the first of them.
+    pub arrival: Option<Message>,
+    /// The sentences that take the place of those about a pin, in order.
+    pub moves: Vec<Message>,
 }
 
 impl Default for Names {
     fn default() -> Self {
-        Self { group: GROUP.to_owned(), brokers: BROKERS.map(str::to_owned) }
+        Self {
+            group: GROUP.to_owned(),
+            brokers: BROKERS.map(str::to_owned),
+            arrival: None,
+            moves: Vec::new(),
+        }
     }
 }
 
@@ -94,7 +103,10 @@ impl<'a> Outline<'a> {
         brokers.order();
         brokers.dedup();
         let writes = |moments: &Vec<Moment>| matches!(moments[..], [.., before, after] if before.stored != after.stored);
-        let is_commit = matches!(events.last(), Some(Event::Commit { .. } | Event::EndTxn(_)));
+        let is_commit = matches!(
+            events.last(),
+            Some(Event::Commit { .. } | Event::Stage { .. } | Event::EndTxn(_))
+        );
         Self {
             names,
             events,
@@ -136,7 +148,17 @@ impl<'a> Outline<'a> {
         let start = Message::new(keys::SEQUENCE_START)
             .with("group", self.names.group.as_str())
             .with("offset", FIRST_OFFSET.to_string());
+        let start = self.names.arrival.iter().fold(start, |start, arrival| {
+            let text = Message::new(keys::SEQUENCE_AFTER).with("event", vec![arrival.clone()]);
+            text.with("rest", vec![start])
+        });
+        let mut moves = self.names.moves.iter();
         let events = self.rows.iter().filter_map(|row| {
+            if let Some(Event::Pin(_)) = self.events.get(row.start)
+                && let Some(own) = moves.next()
+            {
+                return Some(own.clone());
+            }
             let ends = played
                 .iter()
                 .filter_map(|moments| moments.get(row.start).zip(moments.get(row.end)));

@@ -119,6 +119,41 @@ impl Situation {
         Message::new(keys::SITUATION_QUESTION).with("clause", vec![self.clause()])
     }
 
+    /// The first commit or the return, with moves of any cause. Under one faulty rule, only a pin gives the group a new coordinator.
+    fn by_pins(self, by: &Sender) -> Vec<Event> {
+        use Event::{Commit, Join, Pin, Read};
+        let [home, other] = BROKERS;
+        let first = |by| Commit { broker: other, partition: 0, offset: 40, by };
+        let mut events = vec![Pin(other), Read(other), Read(home)];
+        match self {
+            Self::Return => events.extend([
+                Join(other),
+                first(Sender::Member("".into())),
+                Pin(home),
+                Read(home),
+                Read(other),
+                Commit { broker: home, partition: 1, offset: 50, by: by.clone() },
+            ]),
+            _ => events.push(first(by.clone())),
+        }
+        events
+    }
+
+    /// The figure of a loss after the moves in `names`. `None` if the design loses nothing in this situation.
+    ///
+    /// # Errors
+    /// As [`Outcome::sequence`].
+    pub fn loss_after(self, design: Rules, names: &Names) -> Result<Option<Sequence>, RunError> {
+        let (player, [home, _]) = (Player::new(design)?, BROKERS);
+        for by in [Sender::Member("".into()), Sender::Assigned] {
+            let order = Order { events: self.by_pins(&by), home };
+            if last_loss(&player.play(&order)?).is_some() {
+                return order.beside(design.released(), design, names).map(Some);
+            }
+        }
+        Ok(None)
+    }
+
     /// The most ordinary one comes first.
     fn orders(self) -> Vec<(Option<Condition>, Vec<Event>)> {
         use Event::{EndTxn, Join, Pin, Read, Restart};
@@ -135,14 +170,12 @@ impl Situation {
         let (ordinary, assign, lag) = (None, Some(Condition::Assign), Some(Condition::Lag));
         let failover = [kill(home), Read(other)];
         let pinned = [Pin(other), Read(other), Join(other)];
-        // Under one faulty rule, only a pin gives the group a new coordinator.
-        let moved = [Pin(other), Read(other), Read(home)];
         match self {
             Self::FirstCommit => {
                 let first = |away: &[Event], by| [away, &[commit(other, 0, 40, by)]].concat();
                 vec![
                     (ordinary, first(&failover, member)),
-                    (ordinary, first(&moved, member)),
+                    (ordinary, self.by_pins(member)),
                     (assign, first(&failover, assigned)),
                 ]
             }
@@ -159,15 +192,7 @@ impl Situation {
                     ]
                     .concat()
                 };
-                let by_pins = |by| {
-                    let away = [Join(other), commit(other, 0, 40, member)];
-                    [
-                        &moved[..],
-                        &away,
-                        &[Pin(home), Read(home), Read(other), commit(home, 1, 50, by)],
-                    ]
-                    .concat()
-                };
+                let by_pins = |by| self.by_pins(by);
                 let late = [Pin(home), commit(home, 0, 40, member), commit(other, 1, 50, member)];
                 vec![
                     (ordinary, again(&[Restart(home), Read(other)], member)),
@@ -275,15 +300,7 @@ impl Outcome {
     /// # Errors
     /// None in practice, because the same events have been played before.
     pub fn sequence(&self) -> Result<Sequence, RunError> {
-        self.sequence_of(&Names::default())
-    }
-
-    /// The same for another group and its brokers.
-    ///
-    /// # Errors
-    /// As [`Self::sequence`].
-    pub fn sequence_of(&self, names: &Names) -> Result<Sequence, RunError> {
-        self.order.beside(self.baseline, self.design, names)
+        self.order.beside(self.baseline, self.design, &Names::default())
     }
 }
 

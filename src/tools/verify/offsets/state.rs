@@ -28,6 +28,8 @@ pub(super) struct State {
     pin: Option<usize>,
     pub(super) stored: Offsets,
     stored_fence: Fence,
+    /// Whether the file has the staged offset.
+    has_staged: bool,
     pub(super) past: Past,
 }
 
@@ -74,10 +76,10 @@ enum Transaction {
     Ended,
 }
 
-/// The offsets and the fence in each text of the group's file. Far fewer texts than states occur.
+/// The offsets, the fence, and whether one is staged, for each text of the group's file. Far fewer texts than states occur.
 pub(super) struct StoredFiles {
     path: String,
-    parsed: Lookup<Arc<str>, (Offsets, Fence)>,
+    parsed: Lookup<Arc<str>, (Offsets, Fence, bool)>,
 }
 
 impl StoredFiles {
@@ -85,7 +87,7 @@ impl StoredFiles {
         Self { path: version.offsets_path(GROUP).unwrap_or_default(), parsed: Lookup::default() }
     }
 
-    fn of(&mut self, cluster: &Cluster) -> (Offsets, Fence) {
+    fn of(&mut self, cluster: &Cluster) -> (Offsets, Fence, bool) {
         let text = cluster.file_text(&self.path).unwrap_or_default();
         if let Some(known) = self.parsed.get(&text) {
             return *known;
@@ -96,7 +98,8 @@ impl StoredFiles {
             let own = all.find(|one| parse_key(&one.key).is_some_and(|(_, own)| own == partition));
             own.map(|one| one.offset)
         });
-        let stored = (offsets, file.map(|file| file.fence).unwrap_or_default());
+        let has_staged = file.as_ref().is_some_and(|file| file.pending.is_some());
+        let stored = (offsets, file.map(|file| file.fence).unwrap_or_default(), has_staged);
         self.parsed.insert(text, stored);
         stored
     }
@@ -133,7 +136,7 @@ impl State {
                 member: group.and_then(|group| group.members().pop()),
             })
         });
-        let (stored, stored_fence) = files.of(cluster);
+        let (stored, stored_fence, has_staged) = files.of(cluster);
         Self {
             brokers,
             controller: cluster.lease().0.as_deref().and_then(index_of),
@@ -141,6 +144,7 @@ impl State {
             pin: (cluster.file_view()).and_then(|view| index_of(view.entry(GROUP)?)),
             stored,
             stored_fence,
+            has_staged,
             past,
         }
     }
@@ -224,7 +228,10 @@ impl State {
                 let joins = index_of(broker).and_then(|index| self.past.joins.get_mut(index));
                 joins.into_iter().for_each(|joins| *joins += 1);
             }
-            Event::Stage { broker, offset } => {
+            // A broker that stages offsets in the file can refuse them.
+            Event::Stage { broker, offset }
+                if self.memory(broker).is_some_and(|own| own.has_staged) =>
+            {
                 let was_loaded = matches!(before.cached(broker), Some([_, Some(_)]));
                 self.past.transaction = Transaction::Staged { offset, was_loaded };
             }
@@ -274,6 +281,10 @@ impl State {
                     _ => broken.push(Guarantee::EndTxn),
                 }
             }
+            (Event::Stage { .. }, _) if after.stored != due => broken.push(match due {
+                [None, None] => Guarantee::Delete,
+                _ => Guarantee::EndTxn,
+            }),
             (&Event::Fetch(broker), _) if after.cached(broker).unwrap_or_default() != due => {
                 broken.push(Guarantee::Fetch)
             }

@@ -69,6 +69,11 @@ impl State {
             self.pending = Some(pending);
             return Ok(());
         };
+        if !pending.is_opening()
+            && let Some(difference) = session.release_difference(&self.session)
+        {
+            crate::app::notice::info(crate::app::messages::tell(&difference));
+        }
         (self.session, self.pending) = (session, None);
         for action in std::mem::take(&mut self.queue) {
             // Returning the error would discard the completed session.

@@ -2,6 +2,7 @@
 
 use std::num::NonZeroU32;
 
+use orrery_analysis::volume::VersionSource;
 use orrery_analysis::volume::report::Options as AnalysisOptions;
 use orrery_model::base::time::WallTime;
 use orrery_model::protocol::version::Version;
@@ -80,7 +81,10 @@ pub fn Snapshot(
 /// Offers the releases, unless the snapshot records one.
 fn version_field(volume: &Same<OpenedVolume>, opener: &Opener) -> Html {
     let (label, given) = (t(keys::CLUSTER_KAAS_VERSION), volume.extras.given_version);
-    if let Some(known) = volume.volume.version.known().filter(|own| given != Some(*own)) {
+    let version = volume.volume.version;
+    let is_recorded =
+        version.source == VersionSource::Images || volume.extras.recorded_version.is_some();
+    if let Some(known) = version.known().filter(|_| is_recorded) {
         return html! { <p>{ say(keys::DIAGNOSE_VERSION_OF_IMAGE).arg("version", known.as_str()).text() }</p> };
     }
     let names = Version::ALL.map(|own| (own.as_str().to_owned(), own.as_str().to_owned()));

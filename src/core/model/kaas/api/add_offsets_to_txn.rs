@@ -15,7 +15,7 @@ use crate::protocol::rules::RuleRef;
 
 impl Broker {
     pub(super) fn handle_add_offsets_to_txn(
-        &self,
+        &mut self,
         context: &mut HandlerContext<'_>,
         producer: &Producer,
         group: &str,

@@ -16,7 +16,7 @@ use crate::protocol::rules::RuleRef;
 
 impl Broker {
     pub(super) fn handle_add_partitions_to_txn(
-        &self,
+        &mut self,
         context: &mut HandlerContext<'_>,
         producer: &Producer,
         topics: &[Topic<i32>],

@@ -1,7 +1,7 @@
 //! EndTxn (API key 26), versions 0 to 3.
 //!
-//! Unlike Kafka, kaas resolves pending offsets only on the transaction coordinator, so they are
-//! lost if another broker coordinates the group. In 0.3.7, an invalid state returns error code 50.
+//! Unlike Kafka, kaas resolves staged offsets only on the transaction coordinator, so they are
+//! not stored if another broker coordinates the group. In 0.3.7, an invalid state returns error code 50.
 //!
 //! Not modelled: the producer id and epoch in the v5 response.
 //!
@@ -39,7 +39,9 @@ impl Broker {
         match entry.state {
             TransactionState::Ongoing => {
                 entry.state = prepared;
-                entry.ongoing_since_ms = 0;
+                if !context.has(Behaviour::AcknowledgesMarkers) {
+                    entry.ongoing_since_ms = 0;
+                }
                 self.store(context, &mut open, entry.clone(), rules::TXN_END)?;
             }
             state if state == prepared => {}

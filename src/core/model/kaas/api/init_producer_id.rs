@@ -99,6 +99,7 @@ impl Broker {
         if claim.is_some_and(|claim| !entry.knows_producer(claim)) {
             return Err(FENCED);
         }
+        self.try_completing(context, &mut open, &mut entry);
         entry.timeout_ms = timeout_ms;
         if entry.is_prepared() {
             return Err((ErrorCode::ConcurrentTransactions, rules::PRODUCER));

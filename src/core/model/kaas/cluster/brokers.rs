@@ -7,6 +7,7 @@ use crate::base::cast::u64_of;
 use crate::base::collect::Collect;
 use crate::base::error::ModelError;
 use crate::base::limits::{BROKERS_MAX, within};
+use crate::kaas::acks::advertise;
 use crate::kaas::command::Config;
 use crate::kaas::coordinator::{Broker, ReportFilter};
 use crate::kaas::rules;
@@ -157,6 +158,7 @@ impl Cluster {
             return;
         };
         broker.start();
+        advertise(&mut self.files, id, self.design);
         self.emit_external(Some(id), EventKind::BrokerStarted);
         if self.lease.holder.as_ref() == Some(id) {
             // A restarted controller keeps its lease and epoch, reloads its state from the file and

@@ -11,6 +11,7 @@ use crate::kaas::files::AssignmentFile;
 use crate::kaas::{rules, sweep};
 use crate::protocol::event::{Cause, EventKind, RejectionReason};
 use crate::protocol::rules::{RuleId, Sweep};
+use crate::protocol::version::Behaviour;
 
 impl Cluster {
     /// Returns the brokers that read the file immediately after a write.
@@ -51,7 +52,11 @@ impl Cluster {
     /// Makes a broker poll the volume. If it accepts the assignment, it switches to it before
     /// sweeping.
     pub(super) fn read(&mut self, id: &Arc<str>, sweep_later: bool) {
-        if self.clock == Clock::Manual || self.now.is_multiple_of(MARKER_POLL_MS) {
+        // A broker that acknowledges markers polls for them far more often than for the assignment.
+        if self.clock == Clock::Manual
+            || self.design.version.has(Behaviour::AcknowledgesMarkers)
+            || self.now.is_multiple_of(MARKER_POLL_MS)
+        {
             self.with_broker(id, Cause::FileRead, |broker, context| broker.take_markers(context));
         }
         let Some(broker) = self.brokers.get_mut(id).filter(|b| b.reads()) else {

@@ -10,6 +10,7 @@ use crate::base::collect::Collect;
 use crate::base::error::ModelError;
 use crate::base::limits::{BROKERS_MAX, within};
 use crate::base::time::WallTime;
+use crate::kaas::acks::advertise;
 use crate::kaas::assignment::{Assignment, Health};
 use crate::kaas::command::{Setup, Start};
 use crate::kaas::coordinator::{Broker, OwnershipSource};
@@ -57,6 +58,9 @@ impl Cluster {
         match setup.start {
             Start::Bootstrap => cluster.start_bootstrap(),
             Start::Running => cluster.start_running(setup, view)?,
+        }
+        for id in cluster.live() {
+            advertise(&mut cluster.files, &id, design);
         }
         cluster.schedule_election();
         cluster.out.events.clear();

@@ -62,9 +62,9 @@ impl Cached {
         written.is_some_and(|(path, (text, _))| context.read(path).as_ref() == Some(text))
     }
 
-    /// Takes the offsets of a file. Its metadata replaces the cached one only if it has any.
-    pub(super) fn load(&mut self, mut read: Offsets) {
-        if read.metadata.is_empty() {
+    /// Takes the offsets of a file. Unless the release caches the file as a whole, one without metadata leaves the cached metadata.
+    pub(super) fn load(&mut self, context: &HandlerContext<'_>, mut read: Offsets) {
+        if read.metadata.is_empty() && !context.has(Behaviour::StagesInFile) {
             read.metadata = std::mem::take(&mut self.offsets.metadata);
         }
         (self.offsets, self.written) = (read, None);

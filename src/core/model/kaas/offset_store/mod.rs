@@ -6,6 +6,7 @@
 //! Source: kaas-rs/kaas 44f5471 and kaas-rs/kaas-broker 1fff0b86, offset_store.rs.
 
 mod cached;
+mod staging;
 mod values;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -15,11 +16,12 @@ use borsh::{BorshDeserialize, BorshSerialize};
 
 use self::cached::{Cached, Write};
 pub(crate) use self::cached::{WriteOutcome, write_rules};
+pub(crate) use self::staging::Ending;
 pub(crate) use self::values::Offsets;
 use self::values::{partition_of, partition_offsets};
 use super::context::HandlerContext;
 use super::rules;
-use crate::kaas::offsets::{Fence, key_of};
+use crate::kaas::offsets::{Fence, Staged, key_of};
 use crate::protocol::api::{FetchedOffset, Topic};
 use crate::protocol::design::OffsetsLoad;
 use crate::protocol::event::{EventKind, PartitionOffset};
@@ -31,8 +33,8 @@ use crate::protocol::version::Behaviour;
 pub(crate) struct OffsetStore {
     /// Committed offsets by group id, including groups that are not in memory.
     cache: Arc<BTreeMap<Arc<str>, Arc<Cached>>>,
-    /// Pending transactional offsets, by group id and producer id.
-    staged: Arc<BTreeMap<(Arc<str>, i64), Offsets>>,
+    /// The offsets that are staged in memory, by group id and producer id.
+    staged: Arc<BTreeMap<(Arc<str>, i64), Staged>>,
 }
 
 /// An offsets file that exists, and cannot be read or decoded.
@@ -112,8 +114,8 @@ impl OffsetStore {
         let Some(read) = Offsets::read(context, group)? else {
             return Ok(());
         };
-        let offsets = partition_offsets(&read);
-        self.cached(group).load(read);
+        let offsets = partition_offsets(&read.offsets);
+        self.cached(group).load(context, read);
         if !offsets.is_empty() {
             let producer = None;
             let stored = EventKind::OffsetsStored { offsets, producer };
@@ -131,21 +133,31 @@ impl OffsetStore {
         fence: Fence,
         rule: &'static RuleRef,
     ) -> WriteOutcome {
-        let is_tentative = context.has(Behaviour::WritesFirst) && !self.has(group);
-        let cached = self.cached(group);
-        if !cached.is_unsaved && cached.offsets.includes(&offsets) {
-            return WriteOutcome::Saved;
-        }
+        let is_change = match self.cache.get(group) {
+            Some(cached) => !cached.offsets.includes(&offsets),
+            None => !Offsets::default().includes(&offsets),
+        };
         let keys = &Vec::from_iter(offsets.offsets.keys().cloned());
         let write = Write { group, keys, fence, rule };
-        let outcome = cached.change(context, write, |own| {
-            let stored =
-                EventKind::OffsetsStored { offsets: partition_offsets(&offsets), producer: None };
-            own.merge(offsets);
-            Some(stored)
-        });
+        self.update(context, write, is_change, |own| Some(own.commit(offsets)))
+    }
+
+    /// Writes an edit if it is a change, or if the last write has failed.
+    fn update(
+        &mut self,
+        context: &mut HandlerContext<'_>,
+        write: Write<'_>,
+        is_change: bool,
+        edit: impl FnOnce(&mut Offsets) -> Option<EventKind>,
+    ) -> WriteOutcome {
+        let is_tentative = context.has(Behaviour::WritesFirst) && !self.has(write.group);
+        let cached = self.cached(write.group);
+        if !cached.is_unsaved && !is_change {
+            return WriteOutcome::Saved;
+        }
+        let outcome = cached.change(context, write, edit);
         if is_tentative && outcome != WriteOutcome::Saved {
-            self.forget_group(group);
+            self.forget_group(write.group);
         }
         outcome
     }
@@ -222,20 +234,20 @@ impl OffsetStore {
             self.cached(group)
         } else {
             let read = Offsets::read(context, group).ok().flatten();
-            uncached.load(read.unwrap_or_default());
+            uncached.load(context, read.unwrap_or_default());
             &mut uncached
         };
         let (keys, rule) = (&cached.offsets.keys_of(topic), rules::TOPIC_PURGE);
-        if !keys.is_empty() {
-            let write = Write { group, keys, fence, rule };
-            cached.change(context, write, |own| own.remove(keys));
-        }
-    }
-
-    /// Removes a topic's offsets from the open transactions.
-    pub(crate) fn purge_staged(&mut self, topic: &str) {
-        for staged in Arc::make_mut(&mut self.staged).values_mut() {
-            staged.remove(&staged.keys_of(topic));
+        let (mut staged, mut is_change) = (cached.offsets.staged.clone(), !keys.is_empty());
+        staged.retain(|_, own| {
+            is_change |= own.remove_topic(topic);
+            *own != Staged::default()
+        });
+        if is_change {
+            cached.change(context, Write { group, keys, fence, rule }, |own| {
+                own.staged = staged;
+                own.remove(keys)
+            });
         }
     }
 
@@ -263,75 +275,10 @@ impl OffsetStore {
         Arc::make_mut(&mut self.cache).remove(group);
     }
 
-    /// Adds offsets to a producer's open transaction.
-    pub(crate) fn stage(
-        &mut self,
-        context: &mut HandlerContext<'_>,
-        group: &Arc<str>,
-        producer: i64,
-        offsets: Offsets,
-    ) {
-        let stored = EventKind::OffsetsStored {
-            offsets: partition_offsets(&offsets),
-            producer: Some(producer),
-        };
-        context.emit(Some(group), stored, rules::STAGED);
-        let staged = Arc::make_mut(&mut self.staged).entry((group.clone(), producer)).or_default();
-        staged.offsets.extend(offsets.offsets);
-        if context.has(Behaviour::ReplacesMetadata) {
-            staged.metadata.extend(offsets.metadata);
-        }
-    }
-
-    /// Commits or discards the producer's offsets that are pending on this broker. Returns `false` if
-    /// they stay pending, because their write has failed.
-    pub(crate) fn end_transaction(
-        &mut self,
-        context: &mut HandlerContext<'_>,
-        group: &Arc<str>,
-        producer: i64,
-        commit: bool,
-        (fence, is_own): (Fence, bool),
-    ) -> bool {
-        let key = (group.clone(), producer);
-        let staged = Arc::make_mut(&mut self.staged).remove(&key);
-        let is_checked = context.has(Behaviour::ResolvesOffsetsFirst);
-        let is_dropped = is_checked && commit && !is_own && staged.is_some();
-        let rule = match &staged {
-            None => rules::STAGED_ELSEWHERE,
-            Some(_) if is_dropped => rules::STAGED_MOVED,
-            Some(_) => rules::TXN_END,
-        };
-        let ended =
-            EventKind::TransactionEnded { producer: Some(producer), commit: commit && !is_dropped };
-        let Some(offsets) = staged.filter(|_| commit && !is_dropped) else {
-            context.emit(Some(group), ended, rule);
-            return true;
-        };
-        if !is_checked {
-            context.emit(Some(group), ended.clone(), rule);
-        }
-        let is_saved = offsets.offsets.is_empty() && is_checked
-            || self.prepare(context, group, CacheUse::EndTxn).is_ok()
-                && self.commit(context, group, offsets.clone(), fence, rule) == WriteOutcome::Saved;
-        match (is_checked, is_saved) {
-            (false, _) => {}
-            (true, true) => context.emit(Some(group), ended, rule),
-            (true, false) => _ = Arc::make_mut(&mut self.staged).insert(key, offsets),
-        }
-        is_saved || !is_checked
-    }
-
     /// Returns a group's cached offsets, sorted by key.
     pub(crate) fn offsets(&self, group: &str) -> Vec<PartitionOffset> {
         let cached = self.cache.get(group);
-        cached.map(|cached| partition_offsets(&cached.offsets)).unwrap_or_default()
-    }
-
-    /// Returns a group's pending transactional offsets, by producer id.
-    pub(crate) fn pending(&self, group: &str) -> Vec<(i64, Vec<PartitionOffset>)> {
-        let own = self.staged.iter().filter(|((staged, _), _)| **staged == *group);
-        own.map(|((_, producer), offsets)| (*producer, partition_offsets(offsets))).collect()
+        cached.map(|cached| partition_offsets(&cached.offsets.offsets)).unwrap_or_default()
     }
 
     fn cached(&mut self, group: &Arc<str>) -> &mut Cached {

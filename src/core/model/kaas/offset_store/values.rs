@@ -8,7 +8,7 @@ use serde::Serialize;
 
 use super::Unreadable;
 use crate::kaas::context::HandlerContext;
-use crate::kaas::offsets::{Fence, OffsetsFile, key_of, parse_key};
+use crate::kaas::offsets::{Fence, OffsetsFile, Staged, key_of, parse_key};
 use crate::kaas::rules;
 use crate::protocol::api::{CommittedOffset, Topic};
 use crate::protocol::event::{EventKind, PartitionOffset};
@@ -19,6 +19,14 @@ use crate::protocol::version::Behaviour;
 pub(crate) struct Offsets {
     pub(crate) offsets: BTreeMap<String, i64>,
     pub(crate) metadata: BTreeMap<String, String>,
+    /// By producer id, in a release that stages offsets in the file.
+    pub(crate) staged: BTreeMap<i64, Staged>,
+}
+
+impl From<Staged> for Offsets {
+    fn from(Staged { offsets, metadata }: Staged) -> Self {
+        Self { offsets, metadata, staged: BTreeMap::new() }
+    }
 }
 
 impl Offsets {
@@ -34,7 +42,11 @@ impl Offsets {
             let is_missing = !context.env.volume_lost && !context.env.files.is_directory(&path);
             return is_missing.then_some(None).ok_or(Unreadable);
         };
-        let Ok(file) = OffsetsFile::parse(&text) else {
+        let parsed = OffsetsFile::parse(&text).and_then(|mut file| {
+            let pending = file.pending.take().filter(|_| context.has(Behaviour::StagesInFile));
+            Ok((pending.map(|pending| pending.entries).transpose()?.unwrap_or_default(), file))
+        });
+        let Ok((staged, file)) = parsed else {
             let rule = match context.has(Behaviour::LoadsOnUse) {
                 true => rules::UNREADABLE,
                 false => rules::LOAD_OFFSETS,
@@ -42,7 +54,7 @@ impl Offsets {
             context.emit(Some(group), EventKind::OffsetsIgnored, rule);
             return Err(Unreadable);
         };
-        let mut read = Self::default();
+        let mut read = Self { staged, ..Self::default() };
         for committed in file.offsets {
             read.offsets.insert(committed.key.clone(), committed.offset);
             if let Some(metadata) = committed.metadata {
@@ -82,8 +94,9 @@ impl Offsets {
             && other.metadata.iter().all(has_text)
     }
 
-    /// Commits `other`.
-    pub(super) fn merge(&mut self, other: Self) {
+    /// Commits `other`, and returns the event of that.
+    pub(super) fn commit(&mut self, other: Self) -> EventKind {
+        let offsets = partition_offsets(&other.offsets);
         self.offsets.extend(other.offsets);
         for (key, text) in other.metadata {
             match text.is_empty() {
@@ -91,6 +104,7 @@ impl Offsets {
                 false => self.metadata.insert(key, text),
             };
         }
+        EventKind::OffsetsStored { offsets, producer: None }
     }
 
     pub(super) fn keys_of(&self, topic: &str) -> Vec<String> {
@@ -117,21 +131,24 @@ impl Offsets {
             metadata: &'a BTreeMap<String, String>,
             #[serde(skip_serializing_if = "Option::is_none")]
             fence: Option<Fence>,
+            #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+            pending: &'a BTreeMap<i64, Staged>,
         }
 
         let file = File {
             offsets: &self.offsets,
             metadata: &self.metadata,
             fence: fence.is_set().then_some(fence),
+            pending: &self.staged,
         };
-        // Cannot fail: all map keys are strings.
+        // Cannot fail: all map keys are strings or numbers.
         serde_json::to_string(&file).unwrap_or_default()
     }
 }
 
-pub(super) fn partition_offsets(offsets: &Offsets) -> Vec<PartitionOffset> {
-    let mut all = Vec::<PartitionOffset>::with_capacity(offsets.offsets.len());
-    for (key, offset) in &offsets.offsets {
+pub(super) fn partition_offsets(offsets: &BTreeMap<String, i64>) -> Vec<PartitionOffset> {
+    let mut all = Vec::<PartitionOffset>::with_capacity(offsets.len());
+    for (key, offset) in offsets {
         let (topic, partition) = split_key(key);
         // A run keeps the event of every commit, so the partitions of a topic share its name.
         let known = all.last().filter(|last| *last.topic == *topic);

@@ -1,6 +1,8 @@
 //! Detects unusual content in offsets files that kaas loads without error.
 
-use super::{FIELDS, Fence, MAX_SAFE_INTEGER, PositionedMap, is_valid_partition, parse_key};
+use super::{
+    FIELDS, Fence, MAX_SAFE_INTEGER, PENDING, PositionedMap, is_valid_partition, parse_key,
+};
 use crate::base::json::{Fields, Json, Kind, Path, Pos};
 
 /// Something unusual in a file that loads.
@@ -59,10 +61,12 @@ pub(super) fn shape_anomalies(json: &Json, fields: &Fields<'_>) -> Vec<Anomaly> 
     let members = json.as_object().unwrap_or_default();
     let is_offset =
         |name: &str, value: &Json| name.contains('/') && value.as_integer::<i64>().is_some();
-    let (old, unknown): (Vec<_>, Vec<_>) =
-        members.iter().filter(|member| !FIELDS.contains(&member.key.as_str())).partition(
-            |member| fields.get("offsets").is_none() && is_offset(&member.key, &member.value),
-        );
+    let (old, unknown): (Vec<_>, Vec<_>) = members
+        .iter()
+        .filter(|member| !FIELDS.contains(&member.key.as_str()) && member.key != PENDING)
+        .partition(|member| {
+            fields.get("offsets").is_none() && is_offset(&member.key, &member.value)
+        });
     if let Some(first) = old.first() {
         let items = old.iter().map(|member| format!("{}={}", member.key, member.value.to_text()));
         let path = root.member(&first.key);

@@ -8,6 +8,7 @@
 
 mod anomalies;
 mod compact;
+mod staged;
 
 use std::collections::BTreeMap;
 
@@ -17,6 +18,7 @@ pub use self::anomalies::{Anomaly, AnomalyKind};
 use self::anomalies::{
     fence_anomaly, has_whitespace, offset_anomalies, shape_anomalies, stray_metadata,
 };
+pub use self::staged::{PENDING, Pending, Staged};
 use crate::base::json::{self, Fields, Json, JsonError, Path, Pos};
 
 /// A decoded offsets file.
@@ -30,6 +32,8 @@ pub struct OffsetsFile {
     pub fence: Fence,
     /// Position of the `fence` value, if present.
     pub fence_at: Option<Pos>,
+    /// The offsets that transactions have staged.
+    pub pending: Option<Box<Pending>>,
     /// Anomalies that do not prevent loading.
     pub anomalies: Vec<Anomaly>,
 }
@@ -90,7 +94,14 @@ impl OffsetsFile {
             ));
         }
         let fence_at = fields.get("fence").map(|value| value.at);
-        Ok(Self { fence, fence_at, anomalies, ..Self::of(offsets, metadata) })
+        let pending = Pending::of(&json).map(Box::new);
+        Ok(Self { fence, fence_at, pending, anomalies, ..Self::of(offsets, metadata) })
+    }
+
+    /// Each producer id with what it has staged.
+    pub fn staged(&self) -> impl Iterator<Item = (i64, &Staged)> {
+        let entries = self.pending.iter().flat_map(|pending| pending.entries.iter().flatten());
+        entries.map(|(producer, staged)| (*producer, staged))
     }
 
     /// Number of distinct keys.

@@ -51,6 +51,7 @@ json-field-twice = The field "{ $field }" occurs twice.
 json-too-many-elements = Expected at most { $limit } elements (the fields by position), found { $count }.
 # shared
 json-not-a-boolean = Expected true or false, found { $found }.
+json-not-a-producer-id = This key is not a producer id.
 json-transaction-state-unknown = { $found } is not a transaction state ("", Ongoing, PrepareCommit, PrepareAbort, CompleteCommit, CompleteAbort).
 # shared
 json-health-unknown = The health must be "alive", "draining" or "dead", found { $found }.

@@ -44,6 +44,7 @@ json-field-missing = 缺少必需的字段 "{ $field }"。
 json-field-twice = 字段 "{ $field }" 出现了两次。
 json-too-many-elements = 最多 { $limit } 个元素（按位置的字段），却有 { $count } 个。
 json-not-a-boolean = 应为 true 或 false，却是 { $found }。
+json-not-a-producer-id = 该键不是生产者 id。
 json-transaction-state-unknown = { $found } 不是事务状态（""、Ongoing、PrepareCommit、PrepareAbort、CompleteCommit、CompleteAbort）。
 json-health-unknown = 健康状态必须是 "alive"、"draining" 或 "dead"，却是 { $found }。
 json-too-many-values = 文件包含超过 { $limit } 个 JSON 值，超出了本工具的上限。

@@ -751,6 +751,17 @@ brief-not-lost-stale = { $count ->
     [one] It
    *[other] They
 } lost none in this run. A commit before the first JoinGroup would write back the coordinator's stale cache.
+brief-pod-leaves = A real restart can cause further moves, because a replaced pod can leave the broker list.
+releases-differ = kaas { $new } first differs from { $old } at action { $number }, “{ $action }”. { $what ->
+    [offsets] It leaves other offsets stored.
+    [errors] A request gets another error code.
+    [loss] It puts other groups at risk, or in another way.
+   *[risk] Groups that can lose offsets there: { $count } instead of { $other }.
+}
+releases-agree = kaas { $new } does not differ from { $old } in { $count ->
+    [0] this run
+   *[other] the first { $count } actions
+}: errors, stored offsets and risks are the same.
 outcome-why-startup = That pause was at the start, while the group's first consumers divided the partitions.
 outcome-why-repeated-kaas = { $names } kept members only in memory, so the consumers lost their partitions before they could commit, and the uncommitted records were read again.
 outcome-why-waited = { $wait ->

@@ -571,6 +571,17 @@ brief-offsets-risk = { $design ->
 }。
 brief-not-lost = 这 { $count } 个组在本次运行中没有丢失。提交先于第一个 JoinGroup 到达时才会丢失。
 brief-not-lost-stale = 这 { $count } 个组在本次运行中没有丢失。先于第一个 JoinGroup 到达的提交会把协调器的过期缓存写回。
+brief-pod-leaves = 真实的重启可能引起更多迁移，因为被替换的 Pod 可能离开 broker 列表。
+releases-differ = kaas { $new } 与 { $old } 最先在第 { $number } 个操作“{ $action }”处不同。{ $what ->
+    [offsets] 保存的 Offset 不同。
+    [errors] 有请求得到不同的错误码。
+    [loss] 有风险的组或丢失的方式不同。
+   *[risk] 此处可能丢失 Offset 的组为 { $count } 个，而不是 { $other } 个。
+}
+releases-agree = kaas { $new } 与 { $old } 在{ $count ->
+    [0] 本次运行
+   *[other] 前 { $count } 个操作
+}中没有区别：错误、保存的 Offset 和风险都相同。
 outcome-why-startup = 这次暂停发生在启动时，当时该组的首批消费者正在分配分区。
 outcome-why-repeated-kaas = { $names } 只在内存中保存成员信息，消费者因此来不及提交就失去了分区，未提交的记录被再次读取。
 outcome-why-waited = { $wait ->

@@ -19,6 +19,7 @@ use super::{
 };
 use crate::detectors::changes::{Inputs, change, groups_phrase, not_compared};
 use crate::detectors::kaas::rollback::WaitingUpgrade;
+use crate::detectors::kaas::transactions::{separated, staged_offsets};
 use crate::evidence::changes::differences;
 use crate::evidence::changes::history::OffsetHistory;
 use crate::evidence::changes::offsets::OffsetDiff;
@@ -102,10 +103,19 @@ impl Regressions {
         // `brokers.rs` compares the brokers that are not back.
         let is_of_broker =
             |one: &Problem| one.kind.is_of_pod() || one.kind == registry::BROKER_NOT_BACK;
-        let (mut not_back, new): (Vec<_>, Vec<_>) =
+        let (mut not_back, mut new): (Vec<_>, Vec<_>) =
             detect(Snapshot::of_volume(after, new_extras).at(now))
                 .into_iter()
                 .partition(is_of_broker);
+        let former = inputs.earlier.into_iter().chain([(before, old_extras)]);
+        let pairs =
+            former.flat_map(|(own, extras)| staged_offsets(own, &Clock::of(own, extras.time)));
+        let mut pairs = pairs.into_set();
+        // A finding may say it already.
+        for one in new.iter().filter(|one| one.kind.separates_group()) {
+            pairs.retain(|(_, group)| one.group() != Some(group));
+        }
+        new.extend(separated(&pairs, after));
         let mut findings = findings::of_volumes(
             inputs.pair,
             &detect(Snapshot::of_volume(before, old_extras)),

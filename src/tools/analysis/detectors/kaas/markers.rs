@@ -1,7 +1,7 @@
 //! Checks of queued transaction markers.
 //!
-//! A coordinator completes a transaction as soon as its markers are queued, and queues them again
-//! only while it is still prepared. A broker drops markers for partitions that it does not lead.
+//! Without acknowledgements, a coordinator completes a transaction as soon as its markers are queued, and a broker drops
+//! those for partitions that it does not lead.
 
 use std::collections::BTreeMap;
 
@@ -9,7 +9,7 @@ use orrery_input::volume::{BrokerFile, Content, StrayKind, Volume};
 use orrery_model::base::collect::Collect;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::ownership::View;
-use orrery_model::kaas::transaction_files::{Marker, Transaction};
+use orrery_model::kaas::transaction_files::{Marker, Transaction, places};
 
 use super::transactions::{partitions, transactions};
 use crate::evidence::slots::SlotCount;
@@ -27,6 +27,9 @@ pub(super) fn findings(volume: &Volume, view: Option<&View>, slots: SlotCount) -
             Content::Loaded(marker) => {
                 let state =
                     states.get(&(marker.transactional_id.as_str(), marker.producer_id)).copied();
+                if state.is_some_and(|state| is_spent(volume, &file.broker, marker, state)) {
+                    continue;
+                }
                 found.extend(view.and_then(|view| check_recipient(file, marker, view, state)));
                 found.extend(state.and_then(|state| check_epoch(file, marker, state)));
             }
@@ -43,6 +46,17 @@ pub(super) fn findings(volume: &Volume, view: Option<&View>, slots: SlotCount) -
     let set_aside = (volume.strays.iter()).filter(|file| file.kind == StrayKind::SetAside);
     found.extend(set_aside.map(|file| Problem::new(MARKER_SET_ASIDE, &file.path)));
     found
+}
+
+/// Whether another copy of the marker has been applied, so that its broker would only delete this one.
+fn is_spent(volume: &Volume, broker: &str, marker: &Marker, state: &Transaction) -> bool {
+    let is_owed = || {
+        let owed = volume.owed(&marker.transactional_id, state);
+        state.awaits(marker) && places(&marker.partitions).any(|own| owed.contains(&own))
+    };
+    (1..=state.sequence).contains(&marker.sequence)
+        && volume.ackers.iter().any(|ackers| ackers.contains(broker))
+        && !is_owed()
 }
 
 fn check_recipient(

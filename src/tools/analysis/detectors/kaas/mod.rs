@@ -14,5 +14,6 @@ mod offsets;
 pub(crate) mod rollback;
 pub(crate) mod scan;
 pub(crate) mod scanner;
+mod staged;
 pub(crate) mod transactions;
 mod unicode;

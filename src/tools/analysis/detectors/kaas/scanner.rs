@@ -7,7 +7,7 @@ use orrery_model::kaas::offsets::Fence;
 use orrery_model::kaas::ownership::View;
 
 use super::list::{Deferred, FindingList, Source};
-use super::{activity, assignment, health, markers, names, offsets, transactions};
+use super::{activity, assignment, health, markers, names, offsets, staged, transactions};
 use crate::detectors::kaas::counts::GroupCounts;
 use crate::evidence::clock::Clock;
 use crate::evidence::groups::{Group, GroupRef};
@@ -84,6 +84,7 @@ impl Scanner {
         }
         found.extend(self.names.findings(volume, source.groups));
         found.extend(transactions::findings(volume, view, clock, slots));
+        found.extend(staged::findings(volume, view, clock, slots));
         found.extend(markers::findings(volume, view, slots));
     }
 

@@ -6,11 +6,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use orrery_input::volume::{BrokerFile, Content, SlotFile, StrayKind, Volume};
 use orrery_model::base::collect::Collect;
 use orrery_model::base::json::{Path, Pos};
+use orrery_model::kaas::acks::RESEND_MS;
+use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::command::Config;
 use orrery_model::kaas::ownership::View;
 use orrery_model::kaas::routing::txn_slot;
 use orrery_model::kaas::transaction_files::{
-    Fences, ProducerIds, TopicPartitions, Transaction, TransactionState, slice_of,
+    Fences, ProducerIds, TopicPartitions, Transaction, TransactionState, places, slice_of,
 };
 use orrery_model::kaas::transactions::BLOCK;
 use orrery_model::protocol::api::node_id;
@@ -23,6 +25,9 @@ use crate::keys;
 use crate::problem::{NO_BROKER, Problem};
 use crate::registry::*;
 use crate::wording::age;
+
+/// No id reaches a broker that is not alive, so the search must end.
+const SUFFIX_MAX: u32 = 10_000;
 
 pub(super) fn findings(
     volume: &Volume,
@@ -143,8 +148,9 @@ impl<'a> Context<'a> {
             .with("duration", age_ms.map_or_else(Vec::new, |ms| age(ms.max(0).unsigned_abs())))
             .with("timeout", seconds(i64::from(timeout_ms)))
             .with_coordinator(self.coordinator(txn.id));
-        let together =
-            !txn.state.groups.is_empty() && self.check_group_coordinators(txn).is_empty();
+        let mut groups = txn.state.groups.iter();
+        let together = groups.len() > 0
+            && self.view.is_none_or(|view| groups.all(|id| elsewhere(txn, id, view).is_none()));
         Some(finding.with("groups", if together { "same" } else { "none" }))
     }
 
@@ -152,7 +158,11 @@ impl<'a> Context<'a> {
         if !txn.state.is_prepared() {
             return None;
         }
-        let pending = partitions(&txn.state.partitions);
+        let owed = self.volume.owed(txn.id, txn.state);
+        if txn.state.sequence > 0 && self.is_completing(txn, &owed) {
+            return None;
+        }
+        let pending = Vec::from_iter(owed.iter().map(|(topic, index)| format!("{topic}/{index}")));
         let is_completed = (self.volume.version).surely(Behaviour::ResolvesOffsetsFirst);
         let kind = if pending.is_empty() && !is_completed {
             TRANSACTION_STUCK_PREPARED
@@ -165,23 +175,34 @@ impl<'a> Context<'a> {
         Some(finding.items(&pending))
     }
 
-    /// Reports groups whose pending offsets are on a broker other than the transaction coordinator.
+    /// Whether a transaction that waits for acknowledgements has all of them, or its first markers are on their way.
+    fn is_completing(&self, txn: SlotEntry<'_>, owed: &[(&str, i32)]) -> bool {
+        let is_young =
+            self.clock.age_ms(txn.state.ongoing_since_ms).is_some_and(|ms| ms < RESEND_MS);
+        if txn.state.markers_sent_ms == 0 {
+            return is_young;
+        }
+        let is_alive = |id| self.view.is_some_and(|view| view.health(id) == Some(Health::Alive));
+        let inboxes = self.volume.markers.iter().filter(|file| is_alive(&file.broker));
+        let queued = inboxes.filter_map(|file| file.content.loaded());
+        let queued =
+            queued.filter(|own| txn.state.awaits(own)).flat_map(|own| places(&own.partitions));
+        let queued = queued.into_set();
+        owed.iter().all(|place| is_young && queued.contains(place))
+    }
+
+    /// Reports the groups of an open transaction that have another coordinator, unless their files show stranded offsets.
     fn check_group_coordinators(&self, txn: SlotEntry<'_>) -> Vec<Problem> {
         let is_open = txn.state.state == TransactionState::Ongoing || txn.state.is_prepared();
         let Some(view) = self.view.filter(|_| is_open) else {
             return Vec::new();
         };
-        let coordinator = view.transaction_owner(txn.id).broker;
-        let elsewhere = |group: &&String| view.owner(group).broker != coordinator;
-        let groups = txn.state.groups.iter().filter(elsewhere);
-        groups
-            .map(|group| {
-                new_finding(TRANSACTION_GROUP_ELSEWHERE, txn)
-                    .with_group(group)
-                    .with_coordinator(coordinator)
-                    .with("owner", view.owner(group).broker.unwrap_or(NO_BROKER))
-            })
-            .collect()
+        let is_stranded = |group: &&String| {
+            let file = self.volume.file_of(group).and_then(|file| file.content.loaded());
+            file.is_some_and(|file| file.staged().any(|(own, _)| own == txn.state.producer_id))
+        };
+        let groups = txn.state.groups.iter().filter(|group| !is_stranded(group));
+        groups.filter_map(|group| elsewhere(txn, group, view)).collect()
     }
 
     /// Reports a producer id that its broker's block file shows as not yet allocated.
@@ -300,6 +321,34 @@ impl<'a> Context<'a> {
     }
 }
 
+/// The problem of a group that has another coordinator than a transactional id that commits for it.
+fn elsewhere(txn: SlotEntry<'_>, group: &str, view: &View) -> Option<Problem> {
+    let (coordinator, owner) = (view.transaction_owner(txn.id).broker, view.coordinator(group));
+    (coordinator != owner).then(|| {
+        new_finding(TRANSACTION_GROUP_ELSEWHERE, txn)
+            .with_group(group)
+            .with_coordinator(coordinator)
+            .with("owner", owner.unwrap_or(NO_BROKER))
+            .with_suffix(suffix_for(txn.id, group, view))
+    })
+}
+
+/// The lowest N for which the id `ID-N` has the group's coordinator. `None` if the id itself has it.
+pub(super) fn suffix_for(id: &str, group: &str, view: &View) -> Option<u32> {
+    let fits = |id: &str| view.transaction_owner(id).broker == view.coordinator(group);
+    (1..=SUFFIX_MAX).take_while(|_| !fits(id)).find(|number| fits(&format!("{id}-{number}")))
+}
+
+/// The groups that a move has separated from a transactional id. Only an earlier snapshot may show that they belong together.
+pub(crate) fn separated(pairs: &BTreeSet<(String, String)>, volume: &Volume) -> Vec<Problem> {
+    let Some(view) = (!pairs.is_empty()).then(|| view_of(volume)).flatten() else {
+        return Vec::new();
+    };
+    let all = transactions(volume, SlotCount::of(volume, None)).map(|txn| (txn.id, txn)).into_map();
+    let found = pairs.iter().filter_map(|(id, group)| elsewhere(*all.get(&**id)?, group, &view));
+    found.map(|one| one.in_version(volume.version)).collect()
+}
+
 /// Maps node ids to broker ids, from the assignment first and then from block files.
 fn ordinals<'a>(volume: &'a Volume, view: Option<&'a View>) -> BTreeMap<i64, &'a str> {
     let rows = view.map(|view| view.brokers().ids()).unwrap_or_default();
@@ -346,20 +395,16 @@ fn new_finding(kind: &'static Kind, txn: SlotEntry<'_>) -> Problem {
 
 /// Lists partitions as `topic/partition`.
 pub(super) fn partitions(topics: &[TopicPartitions]) -> Vec<String> {
-    topics
-        .iter()
-        .flat_map(|topic| {
-            topic.partitions.iter().map(move |number| format!("{}/{number}", topic.topic))
-        })
-        .collect()
+    places(topics).map(|(topic, index)| format!("{topic}/{index}")).collect()
 }
 
-/// Each transactional id with each group whose offsets it has staged, and would store if neither coordinator changed.
+/// Each transactional id with each group of its present transaction, if one broker coordinates both.
 /// One that is past its timeout is about to be aborted anyway.
 pub(crate) fn staged_offsets(volume: &Volume, clock: &Clock) -> Vec<(String, String)> {
     let open = transactions(volume, SlotCount::of(volume, None)).filter(|txn| {
         let age_ms = clock.age_ms(txn.state.ongoing_since_ms).unwrap_or(0);
         txn.state.state == TransactionState::Ongoing && age_ms < txn.state.timeout_ms.into()
+            || txn.state.is_prepared() && txn.state.sequence > 0
     });
     let view = LazyCell::new(|| view_of(volume));
     let pairs = open.flat_map(|txn| txn.state.groups.iter().map(move |group| (txn.id, group)));

@@ -43,6 +43,7 @@ harm-label = { $variant ->
     [listed-dead] Ready, but listed as dead
     [frozen] Broker may be frozen
     [unstored-commits] Commits may not be stored
+    [stranded-offsets] Staged offsets stranded
     [offsets-directory] Offsets file is a directory
     [draining] Pinned to a draining broker
     [markers] Transaction marker pending
@@ -138,6 +139,7 @@ harm-repair = { $variant ->
     [listed-dead] Replace the pod that is listed as dead
     [frozen] Check the broker that stores no commits
     [unstored-commits] Make kaas store the commits
+    [stranded-offsets] Settle the staged offsets
     [offsets-directory] Move the directory out of the way
     [draining] Move the groups off the draining broker
     [markers] Check that the transaction completes
@@ -251,7 +253,7 @@ finding-assignment-missing = There is no assignment.json. Without it, a broker t
 finding-assignment-missing-advice = { step-find-assignment } { step-save-offsets } { step-stop-for-move } { step-recompute } { plan-do-start-consumers } { step-check-result }
 finding-assignment-refused = Brokers cannot parse assignment.json: { $reason } Running brokers keep their last assignment; a restarted broker coordinates no group.
 finding-assignment-refused-advice = { step-confirm-refused } { step-save-offsets } { step-stop-for-move } { step-recompute } { plan-do-start-consumers } { step-check-result }
-finding-assignment-unknown-field = assignment.json has fields that brokers ignore: { $items }.
+finding-assignment-unknown-field = assignment.json has fields that no modelled release of kaas writes: { $items }.
 finding-assignment-unknown-field-advice =
     .action = Check whether a newer kaas release wrote the file.
     .note = If so, this report may not cover its behaviour.
@@ -462,8 +464,7 @@ finding-offsets-under-old-name = { $escapesFileNames ->
 } Their file has the name that an older release gave it, and the broker looks for { $target }.
 finding-offsets-under-old-name-advice = { step-stop-hidden } { step-rename-offsets } { plan-do-start-consumers } { step-check-result }
 finding-replaced-offsets-file = kaas ignores this file of an older release, because group "{ $group }" now commits to { $target }. Unless its offsets were restored, it has started from auto.offset.reset.
-finding-offsets-unknown-field = The offsets file of group "{ $group }" has fields that kaas ignores: { $items }.
-finding-offsets-unknown-field-advice = No action is needed. The next commit drops them.
+finding-offsets-unknown-field = The offsets file of group "{ $group }" has fields that no modelled release of kaas writes: { $items }.
 finding-offsets-white-space = The offsets file of group "{ $group }" was edited: it contains whitespace, which brokers do not write.
 finding-offsets-white-space-advice = No action is needed. kaas can read the file.
 finding-offsets-without-fence = The offsets file of group "{ $group }" has no fence, so a stale coordinator could overwrite it.
@@ -510,6 +511,14 @@ finding-transaction-group-elsewhere-advice =
     .warning = Do not call commitSync() without arguments. It commits everything that poll() returned, and a crash or an abort then loses the records outside the transaction.
     .action = After each commitTransaction(), have the consumer call commitSync(offsets) with the offsets given to sendOffsetsToTransaction(), and make processing tolerate duplicates.
     .note = This is a kaas defect.
+finding-staged-offsets-stranded = Group "{ $group }" has staged offsets of { $missing ->
+    [id] producer { $producer }
+   *[none] transactional id "{ $transaction }"
+} that no transaction will settle: { $items }. { $variant ->
+    [ahead] Its application restarts without them, and repeats or skips records.
+   *[behind] A later commit of that producer can store them over newer offsets.
+}
+finding-staged-offsets-stranded-advice = { step-stop-stranded } { step-save-file } { step-list-stranded } { step-replace-group } { step-same-coordinator } { plan-do-start-consumers } { step-check-result }
 finding-transaction-in-wrong-slot = Transactional id "{ $transaction }" is stored in slot { $slot }, but with { $slots } slots kaas looks for it in slot { $right }.
 finding-transaction-in-wrong-slot-advice = { step-print-slots } { step-analyze-slots } { step-old-producer }
 finding-transaction-ongoing = Transaction "{ $transaction }" on { $coordinator ->
@@ -688,6 +697,24 @@ step-id-shorter = { $escapesFileNames ->
     [yes] Choose a shorter group.id.
    *[no] Choose a shorter group.id, before the coordinator restarts.
 }
+step-stop-stranded =
+    .action = Stop the consumers of "{ $group }", and the producers that commit for it.
+    .note = If they were running in this snapshot, then analyze a new one and follow its steps.
+step-list-stranded =
+    .warning = The file does not say whether a staged offset was committed or aborted. Resuming from an aborted one skips records, and leaving out a committed one repeats them. Edit the list if the application's output shows otherwise.
+    .action = { $which ->
+        [commit] List the offsets to resume from, with the staged ones where they are higher, because the last transaction has committed.
+       *[other] List the stored offsets, to resume from those.
+    }
+step-replace-group =
+    .warning = The deletion also removes the metadata text of the offsets. If the reset fails, run this command again before you start any consumer.
+    .action = Delete "{ $group }", which removes the staged offsets, and commit that list.
+step-same-coordinator =
+    .action = { $suffix ->
+        [none] Check that the producer's transactional.id has the same coordinator as "{ $group }".
+       *[other] Append -{ $suffix } to the producer's transactional.id, which gives it the same coordinator as "{ $group }".
+    }
+    .note = kaas stores a transaction's offsets only if one broker coordinates both. A restart or a scaling can separate them again.
 step-switch-id =
     .action = Commit the offsets of the processed records under the new id before you switch to it.
     .note = A new id has no offsets.
@@ -729,6 +756,7 @@ step-old-producer = If the finding remains, make sure that no old instance of th
 
 verdict-healthy = Healthy: { verdict-healthy-fact }
 verdict-healthy-fact = no errors or warnings
+verdict-healthy-if-alike = No errors or warnings, if this release of kaas behaves like the newest model
 verdict-degraded = Degraded: { verdict-degraded-fact }
 verdict-degraded-fact = not all brokers are alive, but there are no errors or warnings
 verdict-inactive-broker = Inconclusive: { verdict-inactive-broker-fact }
@@ -772,6 +800,7 @@ verdict-worst = { $problem ->
     [listed-dead] A broker is Ready, but stays listed as dead
     [frozen] A broker may be frozen{ $affected }
     [unstored-commits] Commits may not be stored{ $affected }
+    [stranded-offsets] Offsets of a transaction are staged but not stored{ $affected }
     [offsets-directory] A directory keeps commits from being stored{ $affected }
     [draining] The exit of a draining broker can interrupt { $groups }
     [markers] A pending transaction can block read_committed consumers{ $affected }
@@ -875,6 +904,7 @@ verdict-counts = { $alive } of { $brokers ->
 verdict-assignment = Assignment v{ $version }, written by { $broker } at { $time }.
 version-known = The brokers run kaas { $version }.
 version-later = The brokers run kaas { $tag }, which is later than any model. It is judged as { $version }.
+verdict-later-fields = Fields that no modelled release of kaas writes were not checked, and may hide a problem. Update kaas-orrery.
 version-contradicted = This is judged as kaas { $version }, as given with --kaas-version. That contradicts the image tag { $tag }.
 version-open = This depends on the release of kaas, so the problems of every release from { $oldest } to { $version } count. { $state ->
     [between] The brokers run one between those.
@@ -1046,13 +1076,14 @@ plan-reason-served = Every group has a coordinator after each step{ $count ->
 }
 plan-reason-loss = { $loadsOnUse ->
     [no] A commit that reaches a new coordinator before any member has joined erases the group's other offsets.
-    [yes] A move rewinds or erases offsets if the new coordinator has a stale cache, or if the old one still takes a commit.{ $state ->
-        [all] {" "}A snapshot cannot rule that out, so every group that moves is at risk.
-       *[some] {""}
-    }
+    [yes] A move rewinds or erases offsets if the new coordinator has a stale cache, or if the old one still takes a commit. Unlike a simulated run, a plan must assume both, because a snapshot shows no caches and a stopping broker can still write.
    *[maybe] A commit that reaches a new coordinator before any member has joined can rewind or erase the group's other offsets.
 }
-plan-reason-transactions = An open transaction also loses its offsets when a coordinator changes.
+plan-reason-transactions = An open transaction can also lose its offsets when a coordinator changes.
+plan-separated = These groups can end up on another broker than their transactional id, so that kaas no longer stores the offsets of their transactions: { $items }.
+plan-answer-separated = A move can separate a group from its transactional id
+plan-reason-separated = Stopping the consumers does not prevent that. Analyze a new snapshot once they run again.
+plan-unseen-transactions = A move can separate a group from a transactional id that commits for it, and kaas then stores none of those offsets. A snapshot shows such a pair only during a transaction, so analyze a new one once the applications run again.
 upgrade-warning = If this upgrades kaas from 0.3.7, it hides the offsets of { $items }. Follow the steps of upgrade-hides-offsets in the analysis of a snapshot.
 plan-reason-stopped = A running consumer without new records looks the same, so step 1 still applies.
 plan-reason-outage = The step “{ $action }” leaves them without a running coordinator.
@@ -1082,6 +1113,7 @@ overview-label = { $variant ->
     [unread-file] not checked
     [conflicting-pins] restart is risky
     [unstored-commits] commits at risk
+    [stranded-offsets] stranded offsets
     [markers] pending transaction
     [invalid-offsets] suspect offsets
     [no-broker] no coordinator
@@ -1173,7 +1205,11 @@ step-load-offsets =
 }
 plan-do-check-certificate =
     .action = If a listener uses TLS, check that each new broker's certificate matches its name.
-    .note = kaas loads its certificate only once. If the name does not match, restart that broker once the certificate is renewed.
+    .note = { $reloadsCertificates ->
+        [yes] If it does not, renew the certificate. The broker loads it within 20 s.
+       *[maybe] If it does not, renew the certificate. Restart that broker if it keeps serving the old one.
+        [no] If it does not, renew the certificate and then restart that broker, which loads it only once.
+    }
 plan-do-start-consumers = If every guard line and check above has passed, start the consumers again.
 plan-repairs = This restart repairs that.
 plan-do-restart = Restart { $count ->

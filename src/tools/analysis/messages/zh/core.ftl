@@ -43,6 +43,7 @@ harm-label = { $variant ->
     [listed-dead] 已就绪，但被列为宕机
     [frozen] broker 可能已卡死
     [unstored-commits] 提交可能未保存
+    [stranded-offsets] 暂存的 Offset 被搁置
     [offsets-directory] Offset 文件是目录
     [draining] 固定在排空中的 broker
     [markers] 事务标记未写入
@@ -138,6 +139,7 @@ harm-repair = { $variant ->
     [listed-dead] 替换被列为宕机的 Pod
     [frozen] 检查不再保存提交的 broker
     [unstored-commits] 让 kaas 保存提交
+    [stranded-offsets] 处理暂存的 Offset
     [offsets-directory] 移走该目录
     [draining] 把这些组迁出排空中的 broker
     [markers] 确认事务能够完成
@@ -234,7 +236,7 @@ finding-assignment-missing = 没有 assignment.json。缺少该文件时，新�
 finding-assignment-missing-advice = { step-find-assignment }{ step-save-offsets }{ step-stop-for-move }{ step-recompute }{ plan-do-start-consumers }{ step-check-result }
 finding-assignment-refused = broker 无法解析 assignment.json：{ $reason }运行中的 broker 继续使用上一份分配；重启后的 broker 不协调任何消费者组。
 finding-assignment-refused-advice = { step-confirm-refused }{ step-save-offsets }{ step-stop-for-move }{ step-recompute }{ plan-do-start-consumers }{ step-check-result }
-finding-assignment-unknown-field = assignment.json 含有 broker 会忽略的字段：{ $items }。
+finding-assignment-unknown-field = assignment.json 含有已建模的 kaas 版本都不会写入的字段：{ $items }。
 finding-assignment-unknown-field-advice =
     .action = 检查该文件是否由更新版本的 kaas 写入。
     .note = 若是，本报告可能未涵盖其行为。
@@ -440,8 +442,7 @@ finding-offsets-under-old-name = { $escapesFileNames ->
 }其文件仍是旧版本所用的名称，而 broker 查找的是 { $target }。
 finding-offsets-under-old-name-advice = { step-stop-hidden }{ step-rename-offsets }{ plan-do-start-consumers }{ step-check-result }
 finding-replaced-offsets-file = kaas 会忽略这个旧版本的文件，因为消费者组 "{ $group }" 现在提交到 { $target }。除非其 Offset 已被恢复，否则它是从 auto.offset.reset 开始的。
-finding-offsets-unknown-field = 消费者组 "{ $group }" 的 Offset 文件含有 kaas 会忽略的字段：{ $items }。
-finding-offsets-unknown-field-advice = 无需处理。下次提交会丢弃它们。
+finding-offsets-unknown-field = 消费者组 "{ $group }" 的 Offset 文件含有已建模的 kaas 版本都不会写入的字段：{ $items }。
 finding-offsets-white-space = 消费者组 "{ $group }" 的 Offset 文件被编辑过：其中含有 broker 不会写入的空白字符。
 finding-offsets-white-space-advice = 无需处理。kaas 可以读取该文件。
 finding-offsets-without-fence = 消费者组 "{ $group }" 的 Offset 文件没有 fence，可能被过期的协调器覆盖。
@@ -485,6 +486,14 @@ finding-transaction-group-elsewhere-advice =
     .warning = 不要调用不带参数的 commitSync()：它会提交 poll() 返回的全部记录，随后的崩溃或事务中止会丢失该事务之外的记录。
     .action = 请让消费者在每次 commitTransaction() 之后调用 commitSync(offsets)，传入交给 sendOffsetsToTransaction() 的那些 Offset，并使处理逻辑能容忍重复。
     .note = 这是 kaas 的缺陷。
+finding-staged-offsets-stranded = 消费者组 "{ $group }" 有{ $missing ->
+    [id] 生产者 { $producer }{" "}
+   *[none] 事务 id "{ $transaction }"{" "}
+}暂存的 Offset，没有事务会处理它们：{ $items }。{ $variant ->
+    [ahead] 其应用重启时不会用到它们，因而会重复或跳过记录。
+   *[behind] 该生产者之后的提交可能用它们覆盖更新的 Offset。
+}
+finding-staged-offsets-stranded-advice = { step-stop-stranded }{ step-save-file }{ step-list-stranded }{ step-replace-group }{ step-same-coordinator }{ plan-do-start-consumers }{ step-check-result }
 finding-transaction-in-wrong-slot = 事务 id "{ $transaction }" 保存在槽位 { $slot }，但在 { $slots } 个槽位下 kaas 会到槽位 { $right } 查找。
 finding-transaction-in-wrong-slot-advice = { step-print-slots }{ step-analyze-slots }{ step-old-producer }
 finding-transaction-ongoing = { $coordinator ->
@@ -663,6 +672,24 @@ step-id-shorter = { $escapesFileNames ->
     [yes] 选择一个更短的 group.id。
    *[no] 在协调器重启之前，选择一个更短的 group.id。
 }
+step-stop-stranded =
+    .action = 停止 "{ $group }" 的消费者，以及为它提交 Offset 的生产者。
+    .note = 如果它们在这份快照中仍在运行，请随后分析一份新快照，并按其步骤操作。
+step-list-stranded =
+    .warning = 文件没有说明暂存的 Offset 是已提交还是已中止。从已中止的位置继续会跳过记录，漏掉已提交的位置则会重复记录。如果应用的输出表明情况不同，请修改该列表。
+    .action = { $which ->
+        [commit] 列出用于继续消费的 Offset。最后一个事务已提交，因此暂存的 Offset 更大时以它为准。
+       *[other] 列出已保存的 Offset，以便从这些位置继续。
+    }
+step-replace-group =
+    .warning = 删除也会去掉这些 Offset 的元数据文本。如果重置失败，请在启动任何消费者之前再次运行此命令。
+    .action = 删除 "{ $group }" 以去掉暂存的 Offset，然后提交该列表。
+step-same-coordinator =
+    .action = { $suffix ->
+        [none] 确认生产者的 transactional.id 与 "{ $group }" 有同一个协调器。
+       *[other] 在生产者的 transactional.id 末尾加上 -{ $suffix }，使它与 "{ $group }" 有同一个协调器。
+    }
+    .note = 只有两者由同一个 broker 协调时，kaas 才会保存事务的 Offset。重启或扩缩容可能再次把它们分开。
 step-switch-id =
     .action = 切换之前，先用新 ID 提交已处理记录的 Offset。
     .note = 新 ID 没有 Offset。
@@ -704,6 +731,7 @@ step-old-producer = 如果问题仍在，请确保没有旧的生产者实例在
 
 verdict-healthy = 健康：{ verdict-healthy-fact }
 verdict-healthy-fact = 没有错误或警告
+verdict-healthy-if-alike = 没有错误或警告，前提是该 kaas 版本的行为与最新的模型相同
 verdict-degraded = 降级：{ verdict-degraded-fact }
 verdict-degraded-fact = 并非所有 broker 都存活，但没有错误或警告
 verdict-inactive-broker = 无法确定：{ verdict-inactive-broker-fact }
@@ -741,6 +769,7 @@ verdict-worst = { $problem ->
     [listed-dead] 有 broker 已就绪，但一直被列为宕机
     [frozen] 有 broker 可能已卡死{ $affected }
     [unstored-commits] 提交可能不会被保存{ $affected }
+    [stranded-offsets] 事务的 Offset 已暂存但未保存{ $affected }
     [offsets-directory] 一个目录使提交无法保存{ $affected }
     [draining] 正在排空的 broker 退出时可能中断 { $groups }
     [markers] 未完成的事务可能阻塞 read_committed 消费者{ $affected }
@@ -826,6 +855,7 @@ verdict-counts = { $brokers } 个 broker 中 { $alive } 个存活；{ $groups } 
 verdict-assignment = 分配 v{ $version }，由 { $broker } 于 { $time } 写入。
 version-known = broker 运行的是 kaas { $version }。
 version-later = broker 运行的是 kaas { $tag }，比所有已建模的版本都新，按 { $version } 判断。
+verdict-later-fields = 未检查已建模的 kaas 版本都不会写入的字段，其中可能藏有问题。请更新 kaas-orrery。
 version-contradicted = 按 --kaas-version 给出的 kaas { $version } 判断。这与镜像标签 { $tag } 不符。
 version-open = 这取决于 kaas 的版本，因此从 { $oldest } 到 { $version } 每个版本的问题都计算在内。{ $state ->
     [between] broker 运行的版本介于两者之间。
@@ -920,13 +950,14 @@ plan-reason-served = 每一步之后，每个消费者组都有协调器{ $count
 }
 plan-reason-loss = { $loadsOnUse ->
     [no] 在任何成员加入之前到达新协调器的提交，会抹掉该组的其他 Offset。
-    [yes] 如果新协调器的缓存已过期，或旧协调器又写入一次，Offset 就会被回退或抹掉。{ $state ->
-        [all] 快照无法排除这两种情况，因此每个迁移的组都有此风险。
-       *[some] {""}
-    }
+    [yes] 如果新协调器的缓存已过期，或旧协调器又写入一次，Offset 就会被回退或抹掉。与模拟运行不同，计划必须假定两者都会发生，因为快照不显示缓存，而正在停止的 broker 仍可能写入。
    *[maybe] 在任何成员加入之前到达新协调器的提交，可能回退或抹掉该组的其他 Offset。
 }
-plan-reason-transactions = 协调器变更时，未结束的事务也会丢失其 Offset。
+plan-reason-transactions = 协调器变更时，未结束的事务也可能丢失其 Offset。
+plan-separated = 以下消费者组最终可能与其事务 id 不在同一个 broker 上，kaas 因此不再保存其事务的 Offset：{ $items }。
+plan-answer-separated = 迁移可能把消费者组与其事务 id 分开
+plan-reason-separated = 停止消费者不能防止这种情况。请在它们重新运行后分析一份新快照。
+plan-unseen-transactions = 迁移可能把消费者组与为它提交的事务 id 分开，kaas 随后就不再保存这些 Offset。快照只在事务进行期间显示这种对应关系，因此请在应用重新运行后分析一份新快照。
 upgrade-warning = 如果这是从 kaas 0.3.7 升级，{ $items } 的 Offset 将不可见。请按快照分析中 upgrade-hides-offsets 的步骤操作。
 plan-reason-stopped = 仍在运行但没有新记录的消费者看起来也是如此，因此第 1 步依然适用。
 plan-reason-outage = “{ $action }”之后，它们没有运行中的协调器。
@@ -953,6 +984,7 @@ overview-label = { $variant ->
     [unread-file] 未检查
     [conflicting-pins] 重启时有风险
     [unstored-commits] 提交可能未保存
+    [stranded-offsets] Offset 被搁置
     [markers] 事务未结束
     [invalid-offsets] Offset 异常
     [no-broker] 无协调器
@@ -1041,7 +1073,11 @@ step-load-offsets =
 }
 plan-do-check-certificate =
     .action = 如果有监听器使用 TLS，请检查每个新 broker 的证书是否与其名称匹配。
-    .note = kaas 只加载一次证书。如果名称不匹配，请在证书更新后重启该 broker。
+    .note = { $reloadsCertificates ->
+        [yes] 如果不符，请更新证书。broker 会在 20 秒内加载它。
+       *[maybe] 如果不符，请更新证书。如果该 broker 仍在使用旧证书，请重启它。
+        [no] 如果不符，请更新证书，然后重启该 broker，因为它只加载一次证书。
+    }
 plan-do-start-consumers = 如果没有检查失败，请重新启动消费者。
 plan-repairs = 此次重启会修复该问题。
 plan-do-restart = { $count ->

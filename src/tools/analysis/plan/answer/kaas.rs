@@ -7,6 +7,7 @@ use orrery_measure::plan::action::StepKind;
 use orrery_measure::plan::{Change, Plan, ShutdownMode};
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::collect::Collect;
+use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
 use orrery_model::protocol::version::Behaviour;
 use orrery_model::sim::Progress;
@@ -20,10 +21,12 @@ use crate::ignore::Field;
 use crate::plan::decision::{Outage, has_only_restarts};
 use crate::plan::facts::{Facts, Proposal};
 use crate::plan::kaas::predict;
+use crate::plan::start::separation;
 use crate::plan::{Forecast, PlanOptions, PlanStart};
 use crate::problem::{Problem, Standing};
 use crate::remedy::Remedy;
 use crate::verdict::{NAMES_MAX, listing};
+use crate::wording::listed;
 use crate::{keys, registry};
 
 /// What a plan for kaas is made from.
@@ -66,7 +69,8 @@ impl<'a> PlanInputs<'a> {
         let foreseen = outage
             .into_iter()
             .chain(damaged.iter().filter_map(|one| damage.foreseen(one)))
-            .chain(self.risks(plan, facts));
+            .chain(self.risks(plan, facts))
+            .chain(separations(facts));
         let assessment = Assessment {
             plan,
             facts,
@@ -103,6 +107,10 @@ impl<'a> PlanInputs<'a> {
         }
         if plan.moves > 0 && (facts.proposal.as_ref()).is_some_and(Proposal::changes_offsets) {
             answer.limits.push(keys::ONLY_EARLY_COMMIT_TRIED.into());
+        }
+        let can_move = plan.moves > 0 || facts.has_restart && !plan.has_one_broker();
+        if self.start.has_transactions && can_move && facts.separated.is_empty() {
+            answer.limits.push(keys::PLAN_UNSEEN_TRANSACTIONS.into());
         }
         let hidden =
             (self.start.problems.iter()).filter(|one| one.kind == registry::UPGRADE_HIDES_OFFSETS);
@@ -242,7 +250,8 @@ impl<'a> PlanInputs<'a> {
             false => Remedy::change(plan, facts, self.start.has_stateful_set),
         };
         let adds_broker = facts.step_kinds.iter().any(|kind| matches!(kind, StepKind::Add));
-        let steps = [step].into_iter().chain(adds_broker.then_some(Remedy::CheckCertificate));
+        let steps =
+            [step].into_iter().chain(adds_broker.then_some(Remedy::CheckCertificate(version)));
         if facts.exposed.is_empty() && self.awaited(plan, facts).next().is_none() {
             let is_loaded = plan.has_one_broker() && version.surely(Behaviour::LoadsOnUse);
             let join = (plan.moves > 0 && !is_loaded).then_some(Remedy::LoadOffsets(version));
@@ -258,4 +267,14 @@ impl<'a> PlanInputs<'a> {
             .chain([Remedy::LoadOffsets(version), Remedy::StartConsumers, Remedy::CheckResult])
             .collect()
     }
+}
+
+/// The groups that can end up on another broker than a transactional id that commits for them. Stopping them does not prevent that.
+fn separations(facts: &Facts) -> Option<Problem> {
+    let pairs =
+        facts.separated.iter().map(|(id, group)| format!("{} ({})", quoted(group), quoted(id)));
+    let fact = Message::new(keys::PLAN_SEPARATED).naming("items", listed(pairs))?;
+    let problem = Problem::of(registry::TRANSACTION_GROUP_ELSEWHERE, Standing::Risked, fact);
+    let described = (keys::PLAN_ANSWER_SEPARATED.into(), keys::PLAN_REASON_SEPARATED.into());
+    Some(problem.concluding(described).about(facts.separated.iter().map(separation)))
 }

@@ -175,8 +175,9 @@ impl Assessment<'_> {
         // The plan can begin only after all of them.
         answer.show_all_repairs();
         answer.mark_repeated_harms();
-        answer.urgency =
-            (answer.can_erase_offsets && self.has_open_risk()).then_some(Urgency::StopConsumers);
+        let stop_helps = self.risk().is_some_and(|one| one.kind == registry::OFFSETS_AT_RISK);
+        answer.urgency = (answer.can_erase_offsets && self.has_open_risk() && stop_helps)
+            .then_some(Urgency::StopConsumers);
         answer = self.with_limits(answer, status);
         if let Some(proposal) = &self.facts.proposal {
             answer.conclusion = proposal.before(answer.conclusion);

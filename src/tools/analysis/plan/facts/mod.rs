@@ -2,6 +2,8 @@
 
 mod proposal;
 
+use std::collections::BTreeSet;
+
 use orrery_measure::answer::{GateStatus, counted};
 use orrery_measure::plan::action::StepKind;
 use orrery_measure::plan::{Consumers, Plan, PlanStep};
@@ -31,6 +33,8 @@ pub struct Facts {
     pub committing: Vec<String>,
     /// How they can lose them.
     pub risk: Option<Message>,
+    /// The transactional ids that can end up on another broker than one of their groups, each with that group.
+    pub separated: BTreeSet<(String, String)>,
     /// One for each step of the plan.
     pub step_kinds: Vec<StepKind>,
     /// The conclusion if no group moves and nothing is harmed.

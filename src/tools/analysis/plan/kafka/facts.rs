@@ -90,6 +90,7 @@ impl KafkaPlanner<'_> {
             exposed: Vec::new(),
             committing: Vec::new(),
             risk: None,
+            separated: Default::default(),
             step_kinds: self.steps.iter().map(Step::kind).collect(),
             without_moves: topics
                 .or(leaders)

@@ -35,6 +35,10 @@ pub(super) fn assess(
         unchecked.push(Unchecked::OffsetsFiles);
     }
     unchecked.extend(Unchecked::healthz(extras));
+    let is_later = volume.version.unmodelled().is_some();
+    if is_later && has_unknown_fields(volume, findings) {
+        unchecked.push(Unchecked::LaterFields);
+    }
 
     let (missing, removed) = view.map(|view| unlisted(volume, view, extras)).unwrap_or_default();
     let states = [&*findings.states, &findings.exempt_states].concat();
@@ -57,7 +61,7 @@ pub(super) fn assess(
     } else if !removed.is_empty() && is_assignment_recent(clock) {
         (Status::Inconclusive, Headline::UnlistedBroker)
     } else if let GateStatus::Passed = coverage(totals.groups, &unchecked).conclude(false) {
-        (Status::Healthy, Headline::VolumeHealthy)
+        (Status::Healthy, if is_later { Headline::HealthyIfAlike } else { Headline::VolumeHealthy })
     } else {
         (Status::Incomplete, Headline::VolumeIncomplete)
     };
@@ -96,6 +100,13 @@ pub(super) fn assess(
         unchecked,
         unseen: Vec::from_iter(held_pods),
     }
+}
+
+fn has_unknown_fields(volume: &Volume, findings: &FindingList) -> bool {
+    let kinds = [registry::ASSIGNMENT_UNKNOWN_FIELD, registry::OFFSETS_UNKNOWN_FIELD];
+    let slots = volume.slots.iter().filter_map(|file| file.content.loaded());
+    findings.built.iter().any(|one| kinds.contains(&one.kind))
+        || slots.flat_map(|slot| slot.entries.values()).any(|one| one.has_unknown_field)
 }
 
 /// What the checks for frozen brokers and overdue transactions lack.

@@ -13,6 +13,11 @@ review-scope = { $changes ->
 }.
 review-kaas-loses = In kaas { $version }, a move can lose offsets, and { $broken } of { $total } guarantees do not hold
 review-kaas-breaks = In kaas { $version }, { $broken } of { $total } guarantees do not hold
+risk-moves = { $cause }: { $group } moves from { $from } to { $to }
+risk-moves-on = { $cause }: { $group } moves from { $from } to { $to }, and later to { $last }
+risk-restarted = { $cause }: { $to } takes { $group } over again, with empty memory
+risk-may-have-left = Earlier, { $group } may have moved from { $to } to { $from }
+risk-returns = { $cause }: { $group } returns to { $to }, whose memory is stale
 review-remedy = “{ $name }” would keep the stored offsets in all these situations.
 review-remedy-drops = “{ $name }” would keep the stored offsets in all these situations, but not the new ones of a transaction.
 review-no-difference = No difference from kaas was found

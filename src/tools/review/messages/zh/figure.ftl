@@ -6,6 +6,11 @@ review-scope = { $changes ->
 }在 { $groups } 个组和 { $brokers } 个 broker 上模拟。
 review-kaas-loses = 在 kaas { $version } 中，迁移可能丢失 Offset，{ $total } 项保证中有 { $broken } 项不成立
 review-kaas-breaks = 在 kaas { $version } 中，{ $total } 项保证中有 { $broken } 项不成立
+risk-moves = { $cause }：{ $group } 从 { $from } 迁到 { $to }
+risk-moves-on = { $cause }：{ $group } 从 { $from } 迁到 { $to }，之后又迁到 { $last }
+risk-restarted = { $cause }：{ $to } 重新接管 { $group }，内存为空
+risk-may-have-left = 此前，{ $group } 可能曾从 { $to } 迁到 { $from }
+risk-returns = { $cause }：{ $group } 迁回 { $to }，其内存已过期
 review-remedy = “{ $name }”能在以下所有情况下保住已保存的 Offset。
 review-remedy-drops = “{ $name }”能在以下所有情况下保住已保存的 Offset，但保不住事务的新 Offset。
 review-no-difference = 没有发现与 kaas 的差别

@@ -32,6 +32,7 @@ sequence-pin = { $group } is pinned to { $broker }
 sequence-load = { $broker } loads the new assignment
 sequence-moves = { $event }, and { $group } moves to { $broker }
 sequence-stale = { $event }, with stale memory
+sequence-after = { $event }. { $rest }
 sequence-lags = { $event }. { $broker } has not loaded the new assignment
 sequence-join = The consumer joins on { $broker }
 sequence-fetch = The consumer fetches its offsets from { $broker }

@@ -33,6 +33,7 @@ sequence-pin = { $group } 被固定到 { $broker }
 sequence-load = { $broker } 加载新的分配
 sequence-moves = { $event }，{ $group } 迁到 { $broker }
 sequence-stale = { $event }，它的内存中仍是旧的 Offset
+sequence-after = { $event }。{ $rest }
 sequence-lags = { $event }。{ $broker } 尚未加载新的分配
 sequence-join = 消费者在 { $broker } 上加入
 sequence-fetch = 消费者从 { $broker } 获取 Offset

@@ -121,6 +121,11 @@ pub fn event_sentence(event: &Event, flavor: Flavor) -> Say {
         }
         Kind::OffsetsIgnored => say(keys::EVENT_OFFSETS_IGNORED),
         Kind::OffsetsUnstorable => say(keys::EVENT_OFFSETS_UNSTORABLE),
+        Kind::TransactionEnded { .. }
+            if event.rule.as_str() == orrery_model::kaas::rules::STAGED_STRANDED.id =>
+        {
+            say(keys::EVENT_TRANSACTION_STRANDED)
+        }
         Kind::TransactionEnded { commit: true, .. } => say(keys::EVENT_TRANSACTION_COMMITTED),
         Kind::TransactionEnded { .. }
             if event.rule.as_str() == orrery_model::kaas::rules::STAGED_MOVED.id =>

@@ -140,9 +140,11 @@ fn loss_link(props: &HeadlineProps) -> Html {
             on_action.emit(DocumentAction::Play);
         })
     });
-    let (names, loss) = props.result.exposed.clone().unzip();
-    let names = names.unwrap_or_default();
-    html! { <LossLink label={t(keys::VERIFY_SHOW)} design={session.design()} {names} {loss} {on_play} /> }
+    let result = props.result.clone();
+    let moves = Callback::from(move |()| {
+        result.session.risky_moves(result.headline.as_ref()?, result.followed.as_deref())
+    });
+    html! { <LossLink label={t(keys::VERIFY_SHOW)} design={session.design()} {moves} {on_play} /> }
 }
 
 pub(super) fn link(label: String, on_click: &Callback<()>) -> Html {

@@ -13,12 +13,9 @@ use std::sync::Arc;
 
 use orrery_figure::cluster::ClusterState;
 use orrery_measure::answer::Diagnosed;
-use orrery_model::kaas::cluster::Loss;
 use orrery_session as session;
 use orrery_session::{Edit, Session};
 use yew::prelude::*;
-
-use crate::tools::{Names, exposed_names};
 
 pub use self::controls::Controls;
 use self::headline::Headline;
@@ -43,8 +40,6 @@ pub struct ActionResult {
     pub diagnosed: Option<Same<Diagnosed>>,
     /// The commit with which a group at risk loses offsets, and its time.
     pub early_commit: Option<(u64, Edit)>,
-    /// A group that can lose offsets, and the brokers of its move.
-    pub exposed: Option<(Names, Loss)>,
 }
 
 #[derive(PartialEq, Properties)]
@@ -124,15 +119,7 @@ pub fn use_action_result(
             let headline = session.headline_following(group.as_deref(), first);
             let early_commit = (headline.as_ref())
                 .and_then(|told| session.early_commit(told, followed.as_deref()));
-            ActionResult {
-                early_commit,
-                exposed: (headline.as_ref())
-                    .and_then(|told| exposed_names(&session, told, followed.as_deref())),
-                session,
-                headline,
-                followed,
-                diagnosed: diagnosed.clone(),
-            }
+            ActionResult { early_commit, session, headline, followed, diagnosed: diagnosed.clone() }
         },
     );
     Same(told)

@@ -144,6 +144,7 @@ fn of_offsets(files @ [old, new]: [&OffsetsFile; 2], group: &mut Comparison<'_>)
         fence: Fence { controller_epoch, assignment_version },
         stray_metadata: _,
         fence_at: _,
+        pending: _,
         anomalies: _,
     } = new;
     group.rises("controller_epoch", [old.fence.controller_epoch, *controller_epoch]);
@@ -183,6 +184,9 @@ fn of_transactions(volumes: [&Volume; 2], are_whole: bool, found: &mut Vec<Diffe
             groups: _,
             last_producer_id: _,
             last_epoch: _,
+            sequence: _,
+            markers_sent_ms: _,
+            has_unknown_field: _,
             at: _,
         } = entry;
         let mut transaction = Owner::Transaction(id.as_str().into()).compare(found);

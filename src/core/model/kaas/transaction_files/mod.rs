@@ -2,10 +2,13 @@
 //!
 //! Source: kaas-rs/kaas 44f5471, txn_state.rs, fence_log.rs, marker_queue.rs.
 
+mod marker;
+
 use std::collections::BTreeMap;
 
 use serde::Serialize;
 
+pub use self::marker::{Marker, grouped, places};
 use crate::base::collect::Collect;
 use crate::base::json::{self, Fields, Json, JsonError, Path, Pos};
 use crate::base::messages::Message;
@@ -27,7 +30,7 @@ pub struct Transaction {
     pub producer_id: i64,
     /// Producer epoch.
     pub epoch: i16,
-    /// Partitions written to, as listed.
+    /// Partitions written to, as listed. Once its markers are sent, those that still await an acknowledgement.
     #[serde(skip_serializing_if = "is_default")]
     pub partitions: Vec<TopicPartitions>,
     /// Wall time in ms since 1970 at which it became Ongoing; 0: not known, never reaped.
@@ -48,6 +51,15 @@ pub struct Transaction {
     /// The epoch that the last InitProducerId claimed, by which its retry is recognized.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub last_epoch: Option<i16>,
+    /// Counts the transactions of this id. A release without acknowledgements leaves it 0.
+    #[serde(rename = "txnSeq", skip_serializing_if = "is_default")]
+    pub sequence: u64,
+    /// Wall time in ms since 1970 at which its markers were last queued; 0: not yet.
+    #[serde(skip_serializing_if = "is_default")]
+    pub markers_sent_ms: i64,
+    /// Whether the entry has a field that no modelled release reads.
+    #[serde(skip)]
+    pub has_unknown_field: bool,
     /// Position of the entry in the slot file.
     #[serde(skip)]
     pub at: Pos,
@@ -96,21 +108,6 @@ pub struct Fences {
     pub epochs: BTreeMap<String, (i16, Pos)>,
 }
 
-/// `marker_queue/to-BROKER/PID-EPOCH.json`.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Marker {
-    /// Transactional id.
-    pub transactional_id: String,
-    /// Producer id.
-    pub producer_id: i64,
-    /// Producer epoch.
-    pub producer_epoch: i16,
-    /// Commit or abort.
-    pub commit: bool,
-    /// Partitions that get the marker.
-    pub partitions: Vec<TopicPartitions>,
-}
-
 impl Slot {
     /// Decodes a slot file. The caller handles a zero-length file, which has no entries.
     ///
@@ -147,6 +144,9 @@ impl Transaction {
             groups: fields.optional("groups", groups)?.unwrap_or_default(),
             last_producer_id: fields.optional("lastPid", json::integer)?.filter(|id| *id != -1),
             last_epoch: fields.optional("lastEpoch", json::integer)?.filter(|epoch| *epoch != -1),
+            sequence: fields.optional("txnSeq", json::integer)?.unwrap_or_default(),
+            markers_sent_ms: fields.optional("markersSentMs", json::integer)?.unwrap_or_default(),
+            has_unknown_field: !fields.extra.is_empty(),
             at,
         })
     }
@@ -155,6 +155,28 @@ impl Transaction {
     #[must_use]
     pub const fn is_prepared(&self) -> bool {
         matches!(self.state, TransactionState::PrepareCommit | TransactionState::PrepareAbort)
+    }
+
+    /// The marker of a prepared transaction, for all of its partitions.
+    #[must_use]
+    pub fn marker(&self, id: &str) -> Marker {
+        Marker {
+            transactional_id: id.to_owned(),
+            producer_id: self.producer_id,
+            producer_epoch: self.epoch,
+            commit: self.state == TransactionState::PrepareCommit,
+            partitions: self.partitions.clone(),
+            sequence: self.sequence,
+        }
+    }
+
+    /// Whether it is prepared, and a marker or an acknowledgement is of this very transaction.
+    #[must_use]
+    pub fn awaits(&self, marker: &Marker) -> bool {
+        self.is_prepared()
+            && (self.producer_id, self.epoch) == (marker.producer_id, marker.producer_epoch)
+            && self.sequence == marker.sequence
+            && (self.state == TransactionState::PrepareCommit) == marker.commit
     }
 }
 
@@ -238,43 +260,6 @@ impl Fences {
     }
 }
 
-impl Marker {
-    /// Decodes a marker file.
-    ///
-    /// # Errors
-    /// kaas would reject the file, leave it in the queue and retry every 2 s.
-    pub fn parse(text: &str) -> Result<Self, JsonError> {
-        let json = json::parse_skipping(text)?;
-        let fields = Fields::of(&json, Path::root(), &MARKER_FIELDS)?;
-        let commit = fields.required("commit")?;
-        let _: i32 = fields.integer("coordinatorEpoch")?;
-        Ok(Self {
-            transactional_id: fields.string("transactionalId")?,
-            producer_id: fields.integer("producerId")?,
-            producer_epoch: fields.integer("producerEpoch")?,
-            commit: commit.as_bool().ok_or_else(|| {
-                let message =
-                    Message::new(keys::JSON_NOT_A_BOOLEAN).with("found", commit.excerpt());
-                commit.error(&fields.path_of("commit"), message)
-            })?,
-            partitions: fields.list("partitions", TopicPartitions::of)?,
-        })
-    }
-
-    /// The file as kaas writes it.
-    #[must_use]
-    pub fn to_text(&self) -> String {
-        to_text(&serde_json::json!({
-            "transactionalId": self.transactional_id,
-            "producerId": self.producer_id,
-            "producerEpoch": self.producer_epoch,
-            "commit": self.commit,
-            "coordinatorEpoch": 0,
-            "partitions": self.partitions,
-        }))
-    }
-}
-
 /// The first producer id in the range of the broker with this node id.
 #[must_use]
 pub const fn first_of_slice(ordinal: i64) -> i64 {
@@ -309,7 +294,7 @@ fn is_default<T: Default + PartialEq>(value: &T) -> bool {
     *value == T::default()
 }
 
-const TRANSACTION_FIELDS: [&str; 9] = [
+const TRANSACTION_FIELDS: [&str; 11] = [
     "pid",
     "epoch",
     "partitions",
@@ -319,11 +304,11 @@ const TRANSACTION_FIELDS: [&str; 9] = [
     "groups",
     "lastPid",
     "lastEpoch",
+    "txnSeq",
+    "markersSentMs",
 ];
 const TOPIC_FIELDS: [&str; 2] = ["topic", "partitions"];
 const BLOCK_FIELDS: [&str; 1] = ["nextBlock"];
-const MARKER_FIELDS: [&str; 6] =
-    ["transactionalId", "producerId", "producerEpoch", "commit", "coordinatorEpoch", "partitions"];
 const SLICE: i64 = 1 << 40;
 
 #[cfg(test)]
@@ -351,6 +336,9 @@ mod tests {
             groups: vec!["g".to_owned()],
             last_producer_id: None,
             last_epoch: None,
+            sequence: 0,
+            markers_sent_ms: 0,
+            has_unknown_field: true,
             at: Pos { line: 1, column: 28 },
         };
         assert_eq!(
