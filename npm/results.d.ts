@@ -26,6 +26,8 @@ conclusion: string,
 /** The command's second line, which has the action of step 1 if the steps begin with a repair. */
 firstAction: string | null,
 reason: string | null,
+/** The release of kaas that was simulated. Null if none was. */
+kaasVersion: KaasVersion | null,
 /** Every kind of harm in a real cluster or a plan, by urgency and then in the order of repair. A simulation has only `costs`. */
 harms: Array<Harm>,
 /** The side of a comparison on which consumers fare worse; null if the result is no comparison. `diff` asks only whether `after` is worse. */
@@ -904,10 +906,8 @@ offsets: Search,
 remarks: Array<string>,
 /** Null unless a rule is changed. */
 againstKaas: AgainstKaas | null,
-/** The release of kaas that was searched. Like a scenario's, it is 0.3.7 unless one is given. */
+/** The release of kaas that was searched. */
 version: KaasVersion,
-/** The same for the other release. Null if a version is given. */
-otherVersion: Explored | null,
 /** Number of brokers. */
 brokers: number,
 /** Number of groups. */
@@ -1427,7 +1427,7 @@ ignored?: Array<Ignored>,
 findings: Array<Finding>,
 };
 
-/** A release of kaas. The default is what a file without a version means. */
+/** A release of kaas. The default is the newest. */
 export type KaasVersion = "0.3.7" | "0.3.63" | "0.3.68";
 
 /** A broker of Apache Kafka. */
@@ -2613,6 +2613,7 @@ export type FindingCode =
   | "slot-empty"
   | "slot-never-read"
   | "slot-refused"
+  | "staged-offsets-stranded"
   | "too-few-replicas"
   | "transaction-group-elsewhere"
   | "transaction-in-wrong-slot"
@@ -2752,6 +2753,7 @@ export type RuleId =
   | "loading"
   | "marker-set-aside"
   | "markers"
+  | "markers-acknowledged"
   | "max-size"
   | "member-epoch"
   | "member-id-required"
@@ -2787,8 +2789,10 @@ export type RuleId =
   | "session-while-waiting"
   | "show"
   | "staged-elsewhere"
+  | "staged-in-file"
   | "staged-moved"
   | "staged-offsets"
+  | "staged-stranded"
   | "static-replacement"
   | "stranger-leads"
   | "stranger-leaves"

@@ -56,7 +56,8 @@ pub fn compare_design(
             let (mut volume, mut extras) = Volume::read_copy(files.clone(), Locale::English);
             extras.given_version = version.as_deref().map(parse_version).transpose()?;
             volume.identify(&extras);
-            Session::of_volume(volume.texts(&files), volume.version.simulated())
+            let version = volume.version.simulated();
+            Session::of_volume(volume.texts(&files, version), version)
         }
     };
     // The review simulates the cluster itself, so it needs only the session's actions.

@@ -43,7 +43,7 @@ impl Lab {
         let options: Options = serde_json::from_str(options).map_err(JsError::from)?;
         let source = match (scenario, files) {
             (Some(text), files) => scenario_source(&text, files.unwrap_or_default())?,
-            (None, Some(files)) => volume_source(files)?,
+            (None, Some(files)) => volume_source(files, &options)?,
             (None, None) => Source::Empty,
         };
         lab::Lab::new(source, &options).map(Self).map_err(in_argument("options"))
@@ -229,9 +229,10 @@ fn scenario_source(text: &str, snapshot: Vec<JsFile>) -> Result<Source, JsValue>
     Ok(Source::Scenario(Box::new(scenario)))
 }
 
-fn volume_source(files: Vec<JsFile>) -> Result<Source, JsValue> {
+fn volume_source(files: Vec<JsFile>, options: &Options) -> Result<Source, JsValue> {
     let files: Vec<_> = files.into_iter().map(File::from).collect();
     let volume = Volume::read(files.clone());
     accepted_assignment(&volume, "volume")?;
-    Ok(Source::Volume(volume.texts(&files), volume.version.simulated()))
+    let version = options.version.unwrap_or(volume.version.simulated());
+    Ok(Source::Volume(volume.texts(&files, version), version))
 }

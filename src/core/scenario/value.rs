@@ -160,6 +160,11 @@ pub fn with(mut json: Json, key: &str, value: Json) -> Json {
     json
 }
 
+/// The release of kaas that a head names.
+pub fn version_of(head: &Json) -> Option<Version> {
+    text_of(head, "version")?.parse().ok()
+}
+
 /// A head that means this release of kaas, unless it names its own or is for Apache Kafka.
 pub fn in_version(head: Json, version: Version) -> Json {
     match head.get("version").is_some() || text_of(&head, "flavor") == Some("kafka") {

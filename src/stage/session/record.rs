@@ -10,7 +10,7 @@ use orrery_model::base::json::{self, Json};
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
 use orrery_model::protocol::version::Version;
-use orrery_scenario::value::without_duplicates;
+use orrery_scenario::value::{version_of, without_duplicates};
 use orrery_scenario::written::ClusterCommand::{self, Kill, Leader};
 use orrery_scenario::written::{ClusterStep, WrittenStep};
 use orrery_scenario::{Flavor, SETTLE_MS, Scenario, Step, StepParser, walkthrough};
@@ -102,11 +102,11 @@ impl Session {
     /// # Errors
     /// Its head is invalid, or it exceeds a limit.
     pub fn restore(mut record: Record, files: Files) -> Result<Job, SessionError> {
+        let version = record.version();
         let head =
             record.head.take().map_or_else(|| Json::from(serde_json::json!({})), |head| head.0);
         let steps = plain(std::mem::take(&mut record.steps));
-        let origin =
-            Origin::new(head, files)?.compared_with(record.version.unwrap_or(Version::UNNAMED));
+        let origin = Origin::new(head, files)?.compared_with(version);
         record.into_job(&EditHistory::new(origin.with_steps(steps), 0))
     }
 
@@ -133,6 +133,13 @@ impl Session {
 }
 
 impl Record {
+    /// The release of kaas that it starts in.
+    #[must_use]
+    pub fn version(&self) -> Version {
+        let named = self.head.as_ref().and_then(|head| version_of(&head.0));
+        named.or(self.version).unwrap_or(Version::UNNAMED)
+    }
+
     /// Whether it has an applied edit.
     #[must_use]
     pub const fn can_undo(&self) -> bool {

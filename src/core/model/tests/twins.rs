@@ -14,6 +14,8 @@ use orrery_model::protocol::api::{
     Topic,
 };
 use orrery_model::protocol::handler::{RequestEnvelope, ResponseEnvelope};
+use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::version::Version;
 use orrery_testing::Tally;
 use orrery_testing::random::{Random, every_seed};
 
@@ -23,11 +25,13 @@ fn every_first_difference_is_a_known_one() {
     let model = include_str!("../../../../docs/MODEL.md");
     let tally = Tally::new(&Vec::from_iter(KNOWN.iter().map(|(known, _)| *known)));
     every_seed(500, |seed, print| {
-        let difference = Script::new(seed, print).play();
-        let known = KNOWN.iter().find(|(known, _)| *known == difference);
-        let (_, row) = known.unwrap_or_else(|| panic!("{difference:?} is not known"));
-        assert!(model.contains(&format!("\n| {row} | ")), "docs/MODEL.md: {row}");
-        tally.count(difference);
+        for version in Version::ALL {
+            let difference = Script::new(seed, version, print).play();
+            let known = KNOWN.iter().find(|(known, _)| *known == difference);
+            let (_, row) = known.unwrap_or_else(|| panic!("{difference:?} is not known"));
+            assert!(model.contains(&format!("\n| {row} | ")), "docs/MODEL.md: {row}");
+            tally.count(difference);
+        }
     });
 }
 
@@ -60,6 +64,10 @@ const KNOWN: &[(Difference, &str)] = &[
     (at_once("SyncGroup", "known-member", "sync"), "Session of a member whose JoinGroup waits"),
     (
         in_time("JoinGroup", "session-while-waiting", "join-phase"),
+        "Session of a member whose JoinGroup waits",
+    ),
+    (
+        at_once("JoinGroup", "session-while-waiting", "join-phase"),
         "Session of a member whose JoinGroup waits",
     ),
     (in_time("JoinGroup", "round", "join-phase"), "Delay of the first rebalance"),
@@ -104,12 +112,13 @@ struct Told {
 }
 
 impl Script {
-    fn new(seed: u64, print: bool) -> Self {
+    fn new(seed: u64, version: Version, print: bool) -> Self {
         let topics = || [("t".to_owned(), 3)].into_iter().collect();
         let kafka = kafka::cluster::Setup { topics: topics(), seed, ..Default::default() };
         let kaas = command::Setup {
             brokers: vec!["kaas-0".to_owned()],
             topics: Some(topics()),
+            rules: Rules::of(version),
             seed,
             ..Default::default()
         };

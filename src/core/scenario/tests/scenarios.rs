@@ -312,7 +312,7 @@ fn every_rule_variant_has_a_scenario_that_tells_it_from_the_real_rule() {
             });
             let breaks = files("scenarios").iter().any(|file| {
                 let mut scenario = parse(file);
-                let is_real = scenario.head.setup.rules == Rules::default();
+                let is_real = scenario.head.setup.rules == scenario.head.setup.rules.released();
                 scenario.head.setup.rules.set(rule.id, variant).unwrap();
                 is_real && scenario::run(&scenario, None).outcome() == Outcome::Failed
             });

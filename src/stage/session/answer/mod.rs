@@ -117,8 +117,9 @@ impl Session {
                 }
             }
         };
+        let release = self.run(Flavor::Kaas).map(|_| self.design().version);
         Some(Headline {
-            answer,
+            answer: Answer { release, ..answer },
             brief,
             summaries,
             exposed: Arc::new(losses.keys().cloned().into_set()),

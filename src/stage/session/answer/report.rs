@@ -88,12 +88,11 @@ impl ScenarioAnswer {
     #[must_use]
     pub fn of_steps(interpreter: &Interpreter) -> Answer {
         let (journal, last) = (interpreter.journal(), interpreter.simulation());
-        let release = interpreter.kaas().map(|kaas| kaas.design().version);
         if let Some(scenario) = journal.scenario()
             && let Some(session) = replay(&scenario, Some(last.now()), None)
             && let Some(headline) = session.headline(None)
         {
-            return Answer { release, ..headline.answer };
+            return headline.answer;
         }
         // The caller may have taken the events, so the consumers show which groups exist and who has failed.
         let consumers = || last.clients().iter().map(|(_, consumer)| consumer);
@@ -110,6 +109,7 @@ impl ScenarioAnswer {
             }
         }
         let limit = keys::OUTCOME_NOT_REPLAYED.into();
+        let release = interpreter.kaas().map(|kaas| kaas.design().version);
         Answer { release, ..of_final_state(journal.count(), &scene, last, harms, limit) }
     }
 

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use orrery_measure::answer::Metric;
 use orrery_model::client;
-use orrery_model::protocol::version::Version;
+use orrery_model::protocol::version::Behaviour;
 use orrery_model::sim::Simulation;
 use orrery_scenario::Flavor;
 use orrery_session::{Action, Outcome, Run, Session};
@@ -39,7 +39,7 @@ const RULES: [&str; 13] = [
     "it counts the brokers",
     "it counts the new groups",
     "a slide keeps the warning about offsets",
-    "0.3.63 has no warning without a stale cache",
+    "a release that loads on use has no warning without a stale cache",
 ];
 
 #[test]
@@ -208,9 +208,10 @@ fn rules(
         }
         let warns = texts.iter().any(|text| is_about_offsets(text));
         let newer = (run.before().system().kaas().ok())
-            .filter(|kaas| kaas.design().version == Version::V0_3_63);
+            .filter(|kaas| kaas.design().version.has(Behaviour::LoadsOnUse));
         if newer.is_some_and(|kaas| !kaas.has_stale_offsets()) {
-            rules.push(("0.3.63 has no warning without a stale cache", !warns));
+            rules
+                .push(("a release that loads on use has no warning without a stale cache", !warns));
         } else if newer.is_none() && (outcome.finished || run.flavor() == Flavor::Kafka) {
             rules.push(("a slide keeps the warning about offsets", warns));
         }

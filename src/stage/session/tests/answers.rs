@@ -58,7 +58,7 @@ fn a_rolling_restart_is_worse_in_kaas_because_each_move_is_a_rebalance() {
     assert_eq!(
         Vec::from_iter(answer.limits.iter().map(Message::text)),
         [
-            "2 groups can have offsets rewound on real kaas 0.3.63: analytics, email.",
+            "2 groups can have offsets rewound on real kaas 0.3.68: analytics, email.",
             "Only coordination is counted, not the leaders of data partitions."
         ]
     );

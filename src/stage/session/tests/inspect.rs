@@ -402,7 +402,7 @@ fn pasted_ids_are_split_as_people_write_them() {
     let split = NewGroupIds::of(
         &ids(&["a", "a", "old", "x/y"]),
         |id| id == "old",
-        Some(Default::default()),
+        Some(orrery_model::protocol::version::Version::V0_3_7),
     );
     assert_eq!((split.new, split.duplicates, split.unstorable), (ids(&["a"]), 2, ids(&["x/y"])));
     assert_eq!(inspect::ranges(&[0, 1, 2, 5]), "0–2, 5");

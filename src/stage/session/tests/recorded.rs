@@ -5,16 +5,17 @@ use std::fs::File;
 use std::io::{Read, read_to_string};
 
 use flate2::read::GzDecoder;
+use orrery_model::protocol::version::Version;
 use orrery_session::Session;
 use orrery_testing::tests;
 
-/// A simulation of the first copy of a recorded run of `guard`.
+/// A simulation of the first copy of a recorded run of `guard`, in the release that it ran on.
 pub fn before(archive: &str) -> Session {
     let file = File::open(tests().join("cases/guard").join(archive)).unwrap();
     let mut copies = tar::Archive::new(GzDecoder::new(file));
     let mut entries = copies.entries().unwrap().map(Result::unwrap);
     let first = entries.find(|entry| entry.path().unwrap().ends_with("0001-before.tar"));
-    Session::of_volume(files(first.unwrap()), Default::default()).unwrap().finish().unwrap()
+    Session::of_volume(files(first.unwrap()), Version::V0_3_7).unwrap().finish().unwrap()
 }
 
 fn files(copy: impl Read) -> BTreeMap<String, String> {

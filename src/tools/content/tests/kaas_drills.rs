@@ -116,10 +116,10 @@ fn each_seed_keeps_its_cause_and_its_solution_and_names_its_release() {
     for (drill, (cause, actions)) in drills().zip(linked) {
         let outcome = drill.attempt(&actions).unwrap();
         assert_eq!((drill.cause(), outcome.is_solved), (cause, true));
-        assert_eq!(outcome.scenario["version"], "0.3.63");
-        assert!(drill.briefing().text().contains("on kaas 0.3.63."));
+        assert_eq!(outcome.scenario["version"], "0.3.68");
+        assert!(drill.briefing().text().contains("on kaas 0.3.68."));
         let brokers = &drill.observations(Locale::English)[0];
-        assert!(brokers.rows.iter().all(|row| row[3] == "0.3.63-preview"));
+        assert!(brokers.rows.iter().all(|row| row[3] == "0.3.68-preview"));
     }
 }
 

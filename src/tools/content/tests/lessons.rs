@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use orrery_content::{Answer, Chapter, Section, course, lesson, lessons};
 use orrery_model::base::messages::Locale;
+use orrery_model::protocol::version::Version;
 use orrery_scenario::{self as scenario, Outcome};
 use orrery_testing::{Tally, files, stem};
 use serde_json::{Value, json};
@@ -74,18 +75,20 @@ fn lessons_about_kaas_0_2_hold_under_all_its_rules() {
 }
 
 #[test]
-fn the_lessons_on_kaas_run_the_newer_release_and_their_answers_hold_in_both() {
+fn the_lessons_on_kaas_run_the_newest_release_and_their_answers_hold_in_each() {
     for lesson in Section::Kaas.lessons() {
         let correct = lesson.correct_answer().unwrap().unwrap();
         let mut file = scenario_file(&lesson.answers[correct]);
-        assert_eq!(file["version"], "0.3.63", "{}", lesson.name);
-        file["version"] = "0.3.7".into();
-        // The other steps may expect what only the newer release does.
+        assert_eq!(file["version"], Version::default().as_str(), "{}", lesson.name);
+        // The other steps may expect what only the newest release does.
         let steps = file["steps"].as_array_mut().unwrap();
         let answer = steps.pop().unwrap();
         steps.retain(|step| step.get("expectClient").is_none());
         steps.push(answer);
-        assert!(passes(&file), "{}", lesson.name);
+        for version in Version::ALL {
+            file["version"] = version.as_str().into();
+            assert!(passes(&file), "{} in {version:?}", lesson.name);
+        }
     }
 }
 
@@ -95,7 +98,7 @@ fn the_newer_release_keeps_the_offset_that_the_old_lesson_erases() {
     assert!(Section::History.lessons().any(|own| own.name == old.name));
     let results = old.answers.iter().map(|answer| {
         let mut file = scenario_file(answer);
-        file["version"] = "0.3.63".into();
+        file["version"] = Version::default().as_str().into();
         passes(&file)
     });
     assert_eq!(Vec::from_iter(results), [false, false, true]);
@@ -191,7 +194,7 @@ fn the_path_takes_twenty_minutes_and_each_lesson_has_the_answer_of_the_product()
             "none offsets-at-risk",
             "offset-lost",
             "entry-names-dead-broker offsets-file-refused broker-not-ready",
-            "transaction-group-elsewhere"
+            "staged-offsets-stranded"
         ]
     );
     assert!(

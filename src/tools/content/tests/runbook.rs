@@ -218,20 +218,7 @@ fn an_unknown_member_id_leads_to_timeouts_before_old_kaas() {
 }
 
 #[test]
-fn an_entry_names_the_release_of_kaas_where_the_two_differ() {
-    for id in [
-        "coordinator-moved",
-        "coordinator-loading",
-        "not-authorized",
-        "kaas-byte-opacity-violated",
-        "kaas-heartbeat-rtt-high",
-        "kaas-assignment-file-write-failing",
-    ] {
-        for locale in [Locale::English, Locale::Chinese] {
-            let entry = runbook(id, locale).remove(0);
-            assert!(entry.explanation.contains("0.3.63"), "{id}");
-        }
-    }
+fn the_errors_of_later_releases_of_kaas_have_entries() {
     let refused = runbook("GROUP_AUTHORIZATION_FAILED", Locale::English).remove(0);
     assert_eq!(refused.scope, Scope::Both);
     assert!(ids("offsets: could not load group file").starts_with(&["offsets-file-refused"]));

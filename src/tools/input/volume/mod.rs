@@ -23,6 +23,7 @@ use orrery_model::kaas::offsets::OffsetsFile;
 use orrery_model::kaas::transaction_files::{
     Fences, Marker, ProducerIds, Slot, Transaction, places,
 };
+use orrery_model::protocol::version::Version;
 
 pub use self::file::{File, FileKind, FileView, NOT_UTF8};
 pub use self::gaps::Gap;
@@ -54,7 +55,7 @@ pub struct Volume {
     pub fences: Vec<BrokerFile<Fences>>,
     /// Markers, sorted by path; the broker is the one that should apply them.
     pub markers: Vec<BrokerFile<Marker>>,
-    /// The acknowledgements of markers. Like kaas, it skips those that it cannot decode.
+    /// The acknowledgements of markers, sorted by transactional id. Like kaas, it skips those that it cannot decode.
     pub acks: Vec<Marker>,
     /// The brokers that acknowledge markers. `None` if the snapshot has no `marker_queue`.
     pub ackers: Option<BTreeSet<String>>,
@@ -193,12 +194,12 @@ impl Volume {
         reader.finish_copy(locale)
     }
 
-    /// The texts that a simulation reads, by path below `__cluster`, of the files it was read from.
+    /// The texts that a simulation of this release reads, by path below `__cluster`, of the files it was read from.
     ///
-    /// It has the same groups as the analysis. So each offsets file has the name that the simulated release looks for,
-    /// and one that cannot be read is invalid.
+    /// The volume's own release has the same groups as the analysis: each offsets file gets the name that it looks for.
+    /// A file that cannot be read is invalid.
     #[must_use]
-    pub fn texts(&self, files: &[File]) -> BTreeMap<String, String> {
+    pub fn texts(&self, files: &[File], version: Version) -> BTreeMap<String, String> {
         let entry = |file: &File| {
             let path = self
                 .relative(&file.path)
@@ -206,11 +207,12 @@ impl Volume {
             Some((path.to_owned(), file.text.clone()?))
         };
         let mut texts = files.iter().filter_map(entry).into_map();
-        self.hidden_groups.iter().for_each(|file| _ = texts.remove(&file.path));
-        let version = self.version.simulated();
+        let is_own = version == self.version.simulated();
+        self.hidden_groups.iter().filter(|_| is_own).for_each(|file| _ = texts.remove(&file.path));
         let nested = self.nested_groups.iter();
         let groups = self.groups.iter().chain(nested).filter_map(|file| {
-            let path = version.offsets_path(&file.group_id)?;
+            let path =
+                if is_own { version.offsets_path(&file.group_id)? } else { file.path.clone() };
             Some((path, texts.remove(&file.path).unwrap_or_else(|| "unreadable".to_owned())))
         });
         let groups = Vec::from_iter(groups);
@@ -255,8 +257,10 @@ impl Volume {
 
     /// The partitions of a prepared transaction whose markers no leader has acknowledged.
     pub fn owed<'t>(&self, id: &str, txn: &'t Transaction) -> Vec<(&'t str, i32)> {
-        let acks = self.acks.iter().filter(|ack| ack.transactional_id == id && txn.awaits(ack));
-        let done = acks.flat_map(|ack| places(&ack.partitions)).into_set();
+        let first = self.acks.partition_point(|ack| *ack.transactional_id < *id);
+        let acks = self.acks.iter().skip(first).take_while(|ack| ack.transactional_id == id);
+        let done =
+            acks.filter(|ack| txn.awaits(ack)).flat_map(|ack| places(&ack.partitions)).into_set();
         places(&txn.partitions).filter(|place| !done.contains(place)).collect()
     }
 

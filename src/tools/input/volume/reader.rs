@@ -199,6 +199,7 @@ impl Reader {
             is_same
         });
         volume.slots.order_by_key(|file| file.slot);
+        (volume.acks).order_by(|left, right| left.transactional_id.cmp(&right.transactional_id));
         volume
     }
 }

@@ -1,4 +1,4 @@
-//! Offsets that kaas loses in a failover.
+//! Offsets that kaas 0.3.7 loses in a failover.
 
 use orrery_lab::{Output, Source};
 use orrery_scenario::Flavor;
@@ -22,7 +22,7 @@ fn fetch(partition: i32) -> Vec<u8> {
 /// Commits partitions 0 and 1, kills the coordinator, applies `steps` and later sends `requests`.
 /// Returns the number of notices, and whether the page reports a loss.
 fn after_a_kill(steps: Value, requests: &[Vec<u8>]) -> (usize, bool) {
-    let mut lab = start_from(Source::Empty, json!({}));
+    let mut lab = start_from(Source::Empty, json!({"version": "0.3.7"}));
     let pin = json!({"cluster": "pin", "groups": ["g"], "broker": "kaas-1"});
     lab.apply(&pin.to_string()).unwrap();
     lab.advance_to(30_000);

@@ -3,11 +3,12 @@
 use std::collections::BTreeSet;
 
 use bytes::{Buf, Bytes};
-use orrery_lab::{Lab, Output, limits};
+use orrery_lab::{Lab, Output, Source, limits};
 use orrery_testing::{Tally, tests};
+use serde_json::json;
 
 use super::replay::assert_replays;
-use super::wire::{FLAVORS, Request, join, responses, start};
+use super::wire::{FLAVORS, Request, join, responses, start, start_from};
 
 fn advertised(lab: &mut Lab) -> BTreeSet<(i16, i16)> {
     let mut body = Request::new(18, 0).call(lab);
@@ -105,13 +106,15 @@ fn kaas_advertises_its_own_ranges() {
 
 #[test]
 fn kaas_explains_once_why_it_returns_no_offsets() {
-    let notices = FLAVORS.map(|flavor| {
-        let mut lab = start(flavor);
+    let options = [json!({"version": "0.3.7"}), json!({}), json!({"flavor": "kafka"})];
+    let notices = options.map(|mut options| {
+        options["brokers"] = 1.into();
+        let mut lab = start_from(Source::Empty, options);
         lab.receive(1, &Request::new(9, 2).text("g").i32(-1).frame().repeat(2));
         let output = lab.drain_output();
         output.iter().filter(|output| matches!(output, Output::Log(_))).count()
     });
-    assert_eq!(notices, [1, 0]);
+    assert_eq!(notices, [1, 0, 0]);
 }
 
 #[test]

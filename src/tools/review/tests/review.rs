@@ -32,7 +32,7 @@ static COMPARISONS: LazyLock<Vec<(String, Comparison)>> = LazyLock::new(|| {
 });
 
 fn redesigned(cluster: &Session, rules: &str) -> Session {
-    let mut design = TimedDesign::default();
+    let mut design = TimedDesign::default().in_version(cluster.design().version);
     for (rule, value) in rules.split(' ').filter_map(|pair| pair.split_once('=')) {
         design.set(rule, value).unwrap();
     }
@@ -336,15 +336,13 @@ fn a_situation_that_is_played_on_the_cluster_loses_offsets_where_its_cell_says()
 }
 
 #[test]
-fn the_review_of_0_3_63_says_what_it_repaired_what_is_left_and_what_prevents_that() {
+fn the_review_of_the_newest_release_says_what_is_left_and_what_prevents_that() {
     let mut review = Review::new(&example());
     while review.advance().unwrap() {}
     let comparison = review.comparison();
-    assert_eq!(
-        comparison.conclusion.as_ref().unwrap().text(),
-        "Unlike 0.3.7, kaas 0.3.63 keeps the offsets if a commit precedes the join at a new broker, \
-         but they can still be rewound if the group returns to an earlier broker"
-    );
+    let conclusion = comparison.conclusion.as_ref().unwrap().text();
+    assert!(conclusion.starts_with("In kaas 0.3.68, a move can lose offsets"), "{conclusion}");
+    assert_eq!(comparison.table.main_outcome().unwrap().situation, Situation::Return);
     assert!(comparison.lead()[0].text().starts_with("“Read at every request” would keep"));
     assert!(!comparison.table.has_real_runs());
 }

@@ -210,7 +210,15 @@ impl Situation {
             Self::Transaction => {
                 let ended = |away: &[Event]| [away, &[stage(other), EndTxn(other)]].concat();
                 let after_pin = [kill(home), Pin(other), Read(other)];
-                vec![(ordinary, ended(&failover)), (ordinary, ended(&after_pin))]
+                // A release that stages offsets in the file writes its cache before the transaction ends.
+                let away = [Pin(other), Read(other), Read(home), Join(other)];
+                let back = [Pin(home), Read(home), Read(other), stage(home)];
+                vec![
+                    (ordinary, ended(&failover)),
+                    (ordinary, ended(&after_pin)),
+                    (ordinary, [&away[..], &[commit(other, 1, 50, member)], &back].concat()),
+                    (lag, [&pinned[..], &[commit(home, 1, 50, member), stage(other)]].concat()),
+                ]
             }
             Self::MovedTransaction => {
                 vec![(
@@ -230,7 +238,8 @@ impl Situation {
             first.get_or_insert_with(|| order.clone());
             let moments = player.play(&order)?;
             let Some((_, loss)) = last_loss(&moments) else {
-                is_dropped |= drops_own(&moments);
+                let is_staged = matches!(order.events.last(), Some(Event::Stage { .. }));
+                is_dropped |= !is_staged && drops_own(&moments);
                 continue;
             };
             lost.get_or_insert((loss, order));

@@ -1,6 +1,7 @@
 //! The counts of Verify are those of its cells.
 
 use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::version::Version;
 use orrery_verify::explore::Bounds;
 use orrery_verify::matrix::{Matrix, Progress, conclusion};
 use orrery_verify::offsets::situation::Table;
@@ -8,7 +9,7 @@ use orrery_verify::search::{Search, Subject};
 
 #[test]
 fn a_loss_that_is_longer_than_the_search_counts_as_broken() {
-    let (kaas, subject) = (Rules::default(), Subject::Offsets);
+    let (kaas, subject) = (Rules::of(Version::V0_3_7), Subject::Offsets);
     let known = Table::of(kaas).unwrap();
     for depth in 1..=3 {
         let bounds = Bounds { brokers: 2, groups: 1, depth, states: 100_000 };

@@ -5,24 +5,30 @@
 use std::sync::LazyLock;
 
 use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::version::Version;
 use orrery_scenario as scenario;
 use orrery_scenario::Outcome;
 use orrery_testing::{golden, golden_table};
 use orrery_verify::explore::{Report, Verdict};
 use orrery_verify::offsets::{Guarantee, OffsetsSearch};
 
-const DESIGNS: [(&str, &str); 5] = [
-    ("offsetsLoad", "on-join"),
-    ("offsetsLoad", "if-uncached"),
-    ("offsetsLoad", "after-move"),
-    ("offsetsLoad", "always"),
-    ("commitCheck", "member"),
+/// The repairs were proposed for 0.3.7, and tried on its brokers.
+const DESIGNS: [(Version, &str, &str); 7] = [
+    (Version::V0_3_7, "offsetsLoad", "on-join"),
+    (Version::V0_3_7, "offsetsLoad", "if-uncached"),
+    (Version::V0_3_7, "offsetsLoad", "after-move"),
+    (Version::V0_3_7, "offsetsLoad", "always"),
+    (Version::V0_3_7, "commitCheck", "member"),
+    (Version::V0_3_68, "offsetsLoad", "on-join"),
+    (Version::V0_3_68, "offsetsLoad", "always"),
 ];
 /// The default of Verify and `explore`.
 pub const DEPTH: u32 = 6;
 
-static REPORTS: LazyLock<[Report; 5]> = LazyLock::new(|| {
-    DESIGNS.map(|(rule, variant)| search(Rules::only(rule, variant).unwrap(), DEPTH))
+static REPORTS: LazyLock<[Report; 7]> = LazyLock::new(|| {
+    DESIGNS.map(|(version, rule, variant)| {
+        search(Rules::of(version).with(rule, variant).unwrap(), DEPTH)
+    })
 });
 
 pub fn search(design: Rules, depth: u32) -> Report {
@@ -32,9 +38,12 @@ pub fn search(design: Rules, depth: u32) -> Report {
 }
 
 fn verdict(variant: &str, guarantee: Guarantee) -> &'static Verdict {
-    let index = DESIGNS.iter().position(|(_, own)| *own == variant).unwrap();
-    let mut verdicts = REPORTS[index].verdicts.iter();
-    verdicts.find(|verdict| verdict.invariant == guarantee.id()).unwrap()
+    let index = DESIGNS.iter().position(|(.., own)| *own == variant).unwrap();
+    verdict_in(&REPORTS[index], guarantee)
+}
+
+fn verdict_in(report: &Report, guarantee: Guarantee) -> &Verdict {
+    report.verdicts.iter().find(|verdict| verdict.invariant == guarantee.id()).unwrap()
 }
 
 fn broken(variant: &str) -> Vec<Guarantee> {
@@ -47,22 +56,23 @@ fn table_of_the_rules_has_the_shortest_counterexamples() {
     let mut rows = String::new();
     for guarantee in Guarantee::ALL {
         rows += &format!("\n| `{}` | {} |", guarantee.id(), guarantee.sentence().text());
-        for (_, variant) in DESIGNS {
-            rows += &match verdict(variant, guarantee).steps.len() {
+        let (old, newest) = REPORTS.split_at(5);
+        for report in newest.iter().chain(old) {
+            rows += &match verdict_in(report, guarantee).steps.len() {
                 0 => " holds |".to_owned(),
                 events => format!(" {events} |"),
             };
         }
     }
-    let head = "| Id | Guarantee | kaas | `if-uncached` | `after-move` | `always` | `member` |\n|---|---|---|---|---|---|---|";
+    let head = "| Id | Guarantee | kaas 0.3.68 | With `always` | kaas 0.3.7 | With `if-uncached` | With `after-move` | With `always` | With `member` |\n|---|---|---|---|---|---|---|---|---|";
     golden_table("RULES.md", head, &rows);
 }
 
 #[test]
 fn counterexamples_match_the_golden_file() {
     let mut text = String::new();
-    for ((rule, variant), report) in DESIGNS.iter().zip(&*REPORTS) {
-        text += &format!("# {rule}={variant}: {} states\n", report.states);
+    for ((version, rule, variant), report) in DESIGNS.iter().zip(&*REPORTS) {
+        text += &format!("# {} {rule}={variant}: {} states\n", version.as_str(), report.states);
         for verdict in report.verdicts.iter().filter(|verdict| !verdict.steps.is_empty()) {
             let steps = verdict.steps.iter().map(|step| format!("  {}\n", step.text()));
             text += &format!("{}\n{}", verdict.invariant, String::from_iter(steps));

@@ -7,6 +7,11 @@ use orrery_verify::offsets::situation::{Column, Situation, Table};
 
 use crate::offsets::{DEPTH, search};
 
+/// A repair of the release on whose brokers the repairs were tried.
+fn patched(load: &str) -> Rules {
+    Rules::of(Version::V0_3_7).with("offsetsLoad", load).unwrap()
+}
+
 fn assert_agrees_with_the_search(design: Rules) {
     let (report, column) = (search(design, DEPTH), Column::of(design).unwrap());
     for outcome in column.outcomes {
@@ -18,11 +23,13 @@ fn assert_agrees_with_the_search(design: Rules) {
 
 #[test]
 fn every_repair_and_combination_loses_offsets_where_the_search_finds_a_loss() {
-    for load in ["on-join", "if-uncached", "after-move", "always"] {
-        for check in ["none", "member"] {
-            let mut design = Rules::only("offsetsLoad", load).unwrap();
-            design.set("commitCheck", check).unwrap();
-            assert_agrees_with_the_search(design);
+    for version in Version::ALL {
+        for load in ["on-join", "if-uncached", "after-move", "always"] {
+            for check in ["none", "member"] {
+                let mut design = Rules::of(version).with("offsetsLoad", load).unwrap();
+                design.set("commitCheck", check).unwrap();
+                assert_agrees_with_the_search(design);
+            }
         }
     }
 }
@@ -36,7 +43,7 @@ fn every_other_rule_loses_offsets_where_the_search_finds_a_loss() {
 
 #[test]
 fn the_table_has_the_losses_of_real_brokers() {
-    let table = Table::of(Rules::default()).unwrap();
+    let table = Table::of(patched("on-join")).unwrap();
     let row = |situation| {
         let cells = table
             .columns
@@ -44,23 +51,14 @@ fn the_table_has_the_losses_of_real_brokers() {
             .map(|column| column.outcome(situation).unwrap().qualified().text());
         Vec::from_iter(cells).join(" | ")
     };
-    assert_eq!(
-        row(Situation::FirstCommit),
-        "erased | kept | kept | kept | erased with assign() | kept"
-    );
+    assert_eq!(row(Situation::FirstCommit), "erased | kept | kept | kept | erased with assign()");
     assert_eq!(
         row(Situation::Return),
-        "rewound | rewound | rewound if a broker lags | kept | rewound with assign() or lag | rewound"
+        "rewound | rewound | rewound if a broker lags | kept | rewound with assign() or lag"
     );
-    assert_eq!(
-        row(Situation::BothAccept),
-        "rewound | rewound | rewound | kept | rewound | rewound"
-    );
-    assert_eq!(row(Situation::Transaction), "erased | erased | erased | kept | erased | kept");
-    assert_eq!(
-        row(Situation::MovedTransaction),
-        "kept | kept | erased | kept | kept | dropped if not yet stored"
-    );
+    assert_eq!(row(Situation::BothAccept), "rewound | rewound | rewound | kept | rewound");
+    assert_eq!(row(Situation::Transaction), "erased | erased | erased | kept | erased");
+    assert_eq!(row(Situation::MovedTransaction), "kept | kept | erased | kept | kept");
 }
 
 #[test]
@@ -71,23 +69,23 @@ fn the_main_outcome_is_a_loss_if_the_design_has_one() {
         ("after-move", Situation::MovedTransaction),
         ("always", Situation::FirstCommit),
     ] {
-        let table = Table::of(Rules::only("offsetsLoad", variant).unwrap()).unwrap();
-        assert_eq!((table.columns.len(), table.main_outcome().unwrap().situation), (6, situation));
+        let table = Table::of(patched(variant)).unwrap();
+        assert_eq!((table.columns.len(), table.main_outcome().unwrap().situation), (5, situation));
     }
 }
 
 #[test]
 fn a_combination_has_a_column_of_its_own_and_no_real_runs() {
-    let mut design = Rules::only("offsetsLoad", "always").unwrap();
+    let mut design = patched("always");
     design.set("placement", "rendezvous").unwrap();
     let table = Table::of(design).unwrap();
     let real = Vec::from_iter(table.columns.iter().map(|column| column.real_runs().is_some()));
-    assert_eq!((table.chosen, real), (5, vec![true, true, true, true, true, false, false]));
+    assert_eq!((table.chosen, real), (5, vec![true, true, true, true, true, false]));
 }
 
 #[test]
 fn a_stale_cache_is_shown_by_a_second_crash_and_not_by_a_pin() {
-    let table = Table::of(Rules::only("offsetsLoad", "if-uncached").unwrap()).unwrap();
+    let table = Table::of(patched("if-uncached")).unwrap();
     let sequence = table.main_outcome().unwrap().sequence().unwrap();
     let text = Vec::from_iter(sequence.sentences.iter().map(|sentence| sentence.text())).join("\n");
     assert_eq!((text.matches("crashes").count(), text.contains("pin")), (2, false), "{text}");
@@ -95,15 +93,16 @@ fn a_stale_cache_is_shown_by_a_second_crash_and_not_by_a_pin() {
 }
 
 #[test]
-fn kaas_0_3_63_keeps_offsets_in_a_first_failover_and_rewinds_them_on_a_return() {
-    let table = Table::of(Rules::of(Version::V0_3_63)).unwrap();
-    let words =
-        |column: &Column| Vec::from_iter(column.outcomes.iter().map(|own| own.qualified().text()));
-    let [own, .., old] = &table.columns[..] else { panic!() };
-    assert_eq!(words(own), ["kept", "rewound", "rewound", "kept", "dropped if not yet stored"]);
-    assert_eq!(words(old), ["erased", "rewound", "rewound", "erased", "kept"]);
-    let repaired = Table::of(own.design.with("offsetsLoad", "always").unwrap()).unwrap();
-    assert_eq!(repaired.main_outcome().unwrap().situation, Situation::Return);
-    let ran = table.columns.iter().filter(|column| column.real_runs().is_some());
-    assert_eq!(Vec::from_iter(ran.map(|column| column.design)), [Rules::of(Version::V0_3_7)]);
+fn later_releases_keep_offsets_in_a_first_failover_and_rewind_them_on_a_return() {
+    for (version, transaction) in [(Version::V0_3_63, "kept"), (Version::V0_3_68, "rewound")] {
+        let table = Table::of(Rules::of(version)).unwrap();
+        let own = &table.columns[0];
+        assert_eq!(
+            Vec::from_iter(own.outcomes.iter().map(|own| own.qualified().text())),
+            ["kept", "rewound", "rewound", transaction, "dropped if not yet stored"]
+        );
+        let repaired = Table::of(own.design.with("offsetsLoad", "always").unwrap()).unwrap();
+        assert_eq!(repaired.main_outcome().unwrap().situation, Situation::Return);
+        assert!(!table.has_real_runs());
+    }
 }

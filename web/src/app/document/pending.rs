@@ -84,7 +84,9 @@ impl Pending {
     fn after(&self, stage: Stage) -> Result<Stage, SessionError> {
         Ok(match stage {
             Stage::Volume(volume) => {
-                Stage::Files(volume.texts(), volume.volume.version.simulated())
+                let stored = self.opened_record().map(Record::version);
+                let version = stored.unwrap_or(volume.volume.version.simulated());
+                Stage::Files(volume.texts(version), version)
             }
             Stage::Tables(opened) => {
                 Stage::Running(session_of_tables(&opened.tables, &opened.extras)?)

@@ -92,8 +92,8 @@ impl OpenedVolume {
     }
 
     /// The coordination files by their path below `__cluster`, as a simulated cluster starts from them.
-    pub fn texts(&self) -> BTreeMap<String, String> {
-        self.volume.texts(&self.files)
+    pub fn texts(&self, version: Version) -> BTreeMap<String, String> {
+        self.volume.texts(&self.files, version)
     }
 
     /// The volume as an argument of a command.

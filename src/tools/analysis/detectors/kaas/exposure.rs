@@ -29,11 +29,12 @@ impl Exposure {
     pub fn of(findings: &[Problem], source: Source<'_>) -> Self {
         let brokers = findings.iter().filter_map(Problem::restarted_broker).into_set();
         let view = source.view.filter(|_| source.has_all_groups);
+        let reusing = Vec::from_iter(findings.iter().filter(|one| one.kind.reuses_producer_ids()));
         let of_broker = |id: &Arc<str>| {
             let groups = source.groups.iter().map(|group| group.resolve(source.volume).id);
             let restart = Restart {
                 groups: view.and_then(|view| exposed_groups(view, id, groups)).map(Arc::from),
-                accepts: producer_ids_of_others(findings, id),
+                accepts: producer_ids_of_others(&reusing, id),
             };
             (id.clone(), restart)
         };
@@ -50,9 +51,8 @@ impl Exposure {
 
 /// A broker reads only its own producer id file. The repair of another broker's file ends with that broker's restart,
 /// so two of them would otherwise hold each other.
-fn producer_ids_of_others(findings: &[Problem], broker: &str) -> Vec<String> {
-    let others = (findings.iter())
-        .filter(|one| one.kind.reuses_producer_ids() && one.broker() != Some(broker));
+fn producer_ids_of_others(reusing: &[&Problem], broker: &str) -> Vec<String> {
+    let others = reusing.iter().copied().filter(|one| one.broker() != Some(broker));
     let subjects = Vec::from_iter(others.flat_map(Problem::subjects).take(ENTRIES_MAX + 1));
     match subjects.len() <= ENTRIES_MAX {
         true => Vec::from_iter(subjects.iter().map(Subject::entry).into_set()),

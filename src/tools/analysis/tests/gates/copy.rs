@@ -111,7 +111,10 @@ fn damage_archive(bytes: &mut Vec<u8>, random: &mut Random) -> (Damage, String) 
         return (Damage::Harmless, "a notice".to_owned());
     }
     // The last two blocks mark the end.
-    let length = random.below(bytes.len() as u64 - 1_024) as usize;
+    let whole = bytes.len() as u64 - 1_024;
+    // A cut in the first block leaves no file.
+    let most = random.one_of(&[512, whole, whole, whole]);
+    let length = random.below(most) as usize;
     let length = length - length % random.one_of(&[1, 512]);
     let error = random.one_of(&[&ERRORS[..12], &[""; 12]].concat());
     bytes.splice(length.., error.bytes());

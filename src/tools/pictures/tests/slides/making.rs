@@ -51,7 +51,7 @@ fn only_a_dropped_slide_is_added_again_and_the_costs_stay_last() {
 fn a_comparison_repeats_its_branch() {
     let kaas = after(&example(), [pin("billing", Some("kaas-0")), Edit::RollingRestart]);
     let faulty = after(&kaas, [rule("listedBrokers", "alive-only")]);
-    let kafka = after(&shown(&old_example(), Systems::Kafka), [kill("kaas-1")]);
+    let kafka = after(&shown(&example(), Systems::Kafka), [kill("kaas-1")]);
     let old = in_version(&kaas, Version::V0_3_7);
     for (session, branch) in [
         (&kafka, &kaas),

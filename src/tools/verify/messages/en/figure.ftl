@@ -93,7 +93,7 @@ sequence-told-cell = { $lane }: { $content }.
 situation-clause = { $situation ->
     [return] the group returns to an earlier broker
     [both-accept] both brokers take commits during a move
-    [transaction] a transaction ends at the new coordinator
+    [transaction] a transaction commits offsets at the new coordinator
     [moved-transaction] the group moves during a transaction
    *[first-commit] a commit precedes the join at a new broker
 }

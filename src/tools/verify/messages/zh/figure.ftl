@@ -94,7 +94,7 @@ sequence-told-cell = { $lane }：{ $content }。
 situation-clause = { $situation ->
     [return] 组迁回先前的 broker
     [both-accept] 迁移期间两个 broker 都接受提交
-    [transaction] 事务在新协调器上结束
+    [transaction] 事务在新协调器上提交 Offset
     [moved-transaction] 组在事务期间迁移
    *[first-commit] 提交先于加入到达新的 broker
 }
