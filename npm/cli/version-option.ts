@@ -1,7 +1,7 @@
 // The option --kaas-version. --version is that of this command.
 import { Option } from "commander";
 
-import { KAAS_VERSIONS } from "../lib/kaas-versions.ts";
+import { KAAS_VERSIONS } from "../lib/kaas-versions.js";
 import { sentence } from "../lib/messages.js";
 import type { ScenarioHead } from "../types.d.ts";
 import { oneOf } from "./usage.ts";

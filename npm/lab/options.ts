@@ -5,7 +5,7 @@ import { isIP } from "node:net";
 import type { LabOptions } from "../lab.d.ts";
 import * as check from "../lib/arguments.js";
 import { ask, refuse } from "../lib/error.js";
-import { KAAS_VERSIONS } from "../lib/kaas-versions.ts";
+import { KAAS_VERSIONS } from "../lib/kaas-versions.js";
 import { SEED_MAX } from "../lib/learn.js";
 import { filesOf } from "../lib/scenarios.js";
 import { type Addresses, LOOPBACK } from "./listeners.ts";

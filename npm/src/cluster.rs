@@ -7,7 +7,7 @@ use orrery_measure::ownership::impact::RunImpact;
 use orrery_model::base::time::Millis;
 use orrery_results::simulation::Impact;
 use orrery_scenario::state::State;
-use orrery_scenario::value::version_of;
+use orrery_scenario::value::{of_script, version_of};
 use orrery_scenario::{Interpreter, read_json};
 use orrery_session::{ScenarioAnswer, interpret_volume};
 use wasm_bindgen::prelude::*;
@@ -45,8 +45,9 @@ impl Cluster {
         let active = PlanStart::of_volume(&volume)
             .map(|start| start.cluster.active_groups())
             .unwrap_or_default();
-        let named = read_json(head).ok().as_ref().and_then(version_of);
-        let version = named.unwrap_or(volume.version.simulated());
+        let fits = volume.version.simulated();
+        let named = read_json(head).ok().and_then(|head| version_of(&of_script(head, fits)));
+        let version = named.unwrap_or(fits);
         let texts = Vec::from_iter(volume.texts(&files, version));
         let interpreter =
             interpret_volume(head, &texts, version, active).map_err(in_argument("head"))?;

@@ -10,7 +10,7 @@ use orrery_results::simulation::{AgainstKaas, Explored};
 use orrery_review::Picture;
 use orrery_scenario as scenario;
 use orrery_scenario::overridden_rules;
-use orrery_scenario::value::in_version;
+use orrery_scenario::value::of_script;
 use orrery_session::TimedDesign;
 use orrery_verify::counterexample::{Searched, Trade};
 use orrery_verify::explore::{Bounds, TwoSearches};
@@ -41,7 +41,7 @@ pub fn explore(
     on_progress: Option<Function>,
 ) -> Result<String, JsValue> {
     let head = scenario::read_json(head).map_err(in_argument("head"))?;
-    let head = scenario::scenario_from_head(in_version(head, Version::default()));
+    let head = scenario::scenario_from_head(of_script(head, Version::default()));
     let start = TimedDesign {
         design: head.map_err(in_argument("head"))?.design(),
         ..TimedDesign::default()

@@ -20,7 +20,10 @@ test("every sample scenario has the same answer", async (t) => {
     await openFile(page, path);
     const lines = await withDetails(page, () => answerLines(page, ".story-answer"));
     const { status, stdout } = command(["run", path]);
-    if (status === 0) return assertSameAnswer(lines, stdout);
+    // The page names the release in its toolbar.
+    const [note = "", release] = /\n {2}Simulated with (kaas [\d.]+)\./.exec(stdout) ?? [];
+    if (release) assert.equal(await page.getByRole("radio", { name: release, exact: true }).count(), 1);
+    if (status === 0) return assertSameAnswer(lines, stdout.replace(note, ""));
     // Failed expectations come first, and the page's conclusion is their reason.
     const [title, reason] = stdout.split("\n");
     assert.ok(title.startsWith("Failed: ") && reason.includes(lines[0]), `${lines[0]}\n${stdout}`);

@@ -191,7 +191,7 @@ test("a text of 100,000 pins is checked after a pause in typing", async (t) => {
 
 test("groups are pasted, generated and removed, and a rejected id stays in the field", async (t) => {
   const page = await openPage(t);
-  // 0.3.63 can store the offsets of an id with a slash.
+  // The newest release can store the offsets of an id with a slash.
   await chooseOldRelease(page);
   await button(page, "+ Groups").click();
   const editor = region(page, "Add groups");

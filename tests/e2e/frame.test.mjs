@@ -57,7 +57,7 @@ test("the palette takes the very next key, and finds commands, groups and exampl
 test("the help lists the shortcuts and switches single keys off", async (t) => {
   const page = await openPage(t);
   await page.keyboard.press("?");
-  await page.getByText("kaas 0.3.7 and 0.3.63").waitFor();
+  await page.getByText(/^kaas-orrery simulates consumer group coordination/).waitFor();
   const source = page.getByRole("link", { name: "The source code of kaas" });
   assert.equal(await source.getAttribute("href"), "https://github.com/kaas-rs/kaas-broker");
   const keys = await page.getByRole("dialog").locator("kbd").allInnerTexts();

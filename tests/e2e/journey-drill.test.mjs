@@ -139,7 +139,7 @@ test("the chart of a ten-day outage shows who consumed before it", async (t) => 
 test("deleting a frozen broker's pod gets a warning, unless the consumers are stopped first", async (t) => {
   const page = await openPage(t, { path: "/#view=learn&learn.tab=drills&learn.flavor=kaas&learn.drill=3" });
   const press = (name) => page.getByRole("button", { name }).press("Enter");
-  await assertInViewport(page.getByRole("row", { name: "kaas-1 alive not Ready 0.3.63-preview" }));
+  await assertInViewport(page.getByRole("row", { name: "kaas-1 alive not Ready 0.3.68-preview" }));
   await press("pinned to a dead broker");
   await assertInViewport(page.getByText("Incorrect"));
   await press("The coordinator is frozen");

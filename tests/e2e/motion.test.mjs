@@ -94,7 +94,10 @@ test("the user can skip to the result, and then play the order of requests that 
     /^4 groups can have offsets erased on real kaas 0.3.7. They lost none/,
   );
   await button(page, "Show how").click();
-  await page.getByRole("dialog").getByText("kaas-1 crashes, and billing moves to kaas-2").waitFor();
+  await page
+    .getByRole("dialog")
+    .getByText(/kaas-1.*: billing moves from kaas-1 to kaas-2/)
+    .waitFor();
   await button(page, "Play it on this cluster").click();
   await button(page, "Skip to the result").click();
   await assertHeadline(page, /billing lost committed offsets$/);

@@ -43,7 +43,7 @@ function matrix(page, name = /^Coordinators/) {
 
 test("every invariant is checked under every variant, and a counterexample is drawn and played", async (t) => {
   const page = await openPage(t, { path: "/#view=verify&verify.depth=2" });
-  await assertInViewport(page.getByRole("heading", { level: 1, name: /^kaas 0\.3\.63 breaks \d+ of 21 guarantees$/ }));
+  await assertInViewport(page.getByRole("heading", { level: 1, name: /^kaas 0\.3\.68 breaks \d+ of 21 guarantees$/ }));
   await button(page, "Check").waitFor();
   await page.getByRole("combobox", { name: "Steps" }).selectOption("4");
   await button(page, "Check").click();
@@ -111,7 +111,7 @@ test("the counts, the exports and the slides have the cells on screen", async (t
     .evaluateAll((all) => all.map((row) => [...row.children].map(({ textContent }) => textContent)));
   const broken = rows.map(([, kaas]) => !["holds", "kept", "dropped if not yet stored"].includes(kaas));
   const count = (list) => list.filter(Boolean).length;
-  const title = `kaas 0.3.63 breaks ${count(broken)} of 21 guarantees`;
+  const title = `kaas 0.3.68 breaks ${count(broken)} of 21 guarantees`;
   assert.equal(await page.getByRole("heading", { level: 1 }).innerText(), title);
   await page.getByText(`${9 - count(broken.slice(0, 9))} of 9 guarantees hold`).waitFor();
 

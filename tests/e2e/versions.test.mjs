@@ -1,8 +1,8 @@
-// The page starts with kaas 0.3.63, and plays the same actions in either release.
+// The page starts with the newest release of kaas, and plays the same actions in any other.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { assertHeadline, chooseOldRelease, crashTwice } from "./support/cluster.mjs";
+import { assertHeadline, chooseOldRelease, crashTwice, story } from "./support/cluster.mjs";
 import { PHONE } from "./support/drawer.mjs";
 import { assertAccessible, assertInViewport, button, choose, copyLink, downloaded, openPage } from "./support/page.mjs";
 import { brokerCard, settled } from "./support/panels.mjs";
@@ -16,8 +16,8 @@ test("a first crash puts offsets at risk only in 0.3.7, and links and images kee
   await button(page, "Kill kaas-1").click();
   await assertHeadline(page, /^kaas-1 crashed/);
   assert.equal(await page.locator(".story-risk").count(), 0);
-  assert.match(await image(), /simulated release is kaas 0\.3\.63/);
-  await (await linked()).getByRole("radio", { name: "kaas 0.3.63" }).waitFor();
+  assert.match(await image(), /simulated release is kaas 0\.3\.68/);
+  await (await linked()).getByRole("radio", { name: "kaas 0.3.68" }).waitFor();
 
   await chooseOldRelease(page);
   assert.match(await image(), /simulated release is kaas 0\.3\.7/);
@@ -29,7 +29,7 @@ test("a return to a stale broker can rewind offsets, which the page draws and pl
   await crashTwice(page);
   assert.match(
     await page.locator(".story-risk").innerText(),
-    /^4 groups can have offsets rewound on real kaas 0\.3\.63\..*stale cache/,
+    /^4 groups can have offsets rewound on real kaas 0\.3\.68\..*stale cache/,
   );
   await button(page, "Show how").click();
   await assertInViewport(page.getByRole("dialog").getByText(REWIND, { exact: true }));
@@ -46,17 +46,38 @@ test("a card says that its broker still caches the offsets of former groups", as
   assert.match(await brokerCard(page, "kaas-2").textContent(), /still caches offsets of\s*4\s*former groups/);
 });
 
-test("one screen says what 0.3.63 repaired, how it still loses an offset, and what prevents that", async (t) => {
+test("another release keeps the position, and a notice says where the two differ", async (t) => {
+  const page = await openPage(t);
+  await crashTwice(page);
+  await story(page).getByRole("button").filter({ hasText: "Kill kaas-1" }).first().click();
+  await settled(page);
+  const position = () => page.getByRole("slider").first().inputValue();
+  const before = await position();
+  await chooseOldRelease(page);
+  assert.equal(await position(), before);
+  await page.getByText(/first differs from 0\.3\.68 at action 1/).waitFor();
+  assert.match(await page.locator(".story-risk").innerText(), /^4 groups can have offsets erased/);
+});
+
+test("the risk of a rolling restart is drawn with this cluster's groups and brokers", async (t) => {
+  const page = await openPage(t);
+  await button(page, "Rolling restart").click();
+  await settled(page);
+  assert.match(await page.locator(".story-risk").innerText(), /^2 groups .*leave the broker list/);
+  await button(page, "Show how").click();
+  await page.getByRole("dialog").getByText(REWIND, { exact: true }).waitFor();
+  assert.match(await page.getByRole("dialog").textContent(), /analytics returns to kaas-0/);
+});
+
+test("one screen says how kaas still loses an offset, and what prevents that", async (t) => {
   const page = await openPage(t, { path: "/#cluster.panel=rules" });
-  await assertInViewport(
-    page.getByRole("heading", { name: /^Unlike 0\.3\.7, kaas 0\.3\.63 keeps .* still be rewound/ }),
-  );
+  await assertInViewport(page.getByRole("heading", { name: /^In kaas 0\.3\.68, a move can lose offsets/ }));
   await assertInViewport(page.getByText(/^“Read at every request” would keep the stored offsets/));
   await assertInViewport(page.locator(".design-repairs"));
   await assertInViewport(page.locator(".design-figure .picture"));
   await page.getByText(REWIND, { exact: true }).waitFor();
   const transaction = page.getByRole("row", { name: /^the group moves during a transaction/ });
-  assert.deepEqual(await transaction.locator(".outcome").allTextContents(), [...Array(4).fill("dropped"), "kept"]);
+  assert.deepEqual(await transaction.locator(".outcome").allTextContents(), Array(4).fill("dropped"));
   assert.equal(await page.getByText(/^Real brokers/).count(), 0);
   await assertAccessible(page);
 });

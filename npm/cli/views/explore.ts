@@ -15,7 +15,9 @@ export function exploredDocument(result: Explored, source: string, all: boolean)
   const counts = { version, violated: violated.length, count: verdicts.length };
   const conclusion = againstKaas?.conclusion ?? sentence("explore-title", counts);
   const traded = (key: string, ids: string[] = []) =>
-    verdicts.filter(({ invariant }) => ids.includes(invariant)).map((own) => sentence(key, { invariant: own.sentence }));
+    verdicts
+      .filter(({ invariant }) => ids.includes(invariant))
+      .map((own) => sentence(key, { invariant: own.sentence }));
   return [
     title(source ? sentence("explore-compared", { conclusion, rules: source }) : conclusion),
     ...traded("explore-newly-broken", againstKaas?.broken).map((text) => line(text, "error")),

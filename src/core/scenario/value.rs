@@ -173,6 +173,12 @@ pub fn in_version(head: Json, version: Version) -> Json {
     }
 }
 
+/// The head that a script gives, with its release: the newest that `fits`, unless it is that of a stored scenario.
+pub fn of_script(head: Json, fits: Version) -> Json {
+    let version = if head.get("scenario").is_some() { Version::UNNAMED } else { fits };
+    in_version(head, version)
+}
+
 /// The object without these members.
 pub fn without(json: &Json, keys: &[&str]) -> Json {
     let kept = members(json).iter().filter(|field| !keys.contains(&field.key.as_str()));

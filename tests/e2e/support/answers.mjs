@@ -46,7 +46,8 @@ export async function answerLines(page, scope) {
     ];
     // The command's answer to two copies begins with the status of its gate instead.
     const headline = all(root.closest(".pair") ? ".answer-conclusion" : ".answer-urgency, .answer-conclusion");
-    const facts = ".answer-first, .answer-reason, .answer-group, .answer-harms > li, .answer-costs :is(caption, tr)";
+    const facts =
+      ".answer-first, .answer-reason, .answer-release, .answer-group, .answer-harms > li, .answer-costs :is(caption, tr)";
     const remedy = ".answer-label, .answer-steps > li";
     // The story opens all its costs below their button, which follows the steps.
     const parts = root.matches(".story-answer") ? [facts, remedy].flatMap(all) : all(`${facts}, ${remedy}`);

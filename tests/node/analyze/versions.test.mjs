@@ -10,8 +10,7 @@ import { cluster, NOW_MS, offsets, slot, volume } from "../../support/node/kaas.
 import { printedSteps, stepText } from "../../support/node/printed.mjs";
 import { cli, folder } from "../../support/node/project.mjs";
 
-const [OLD, NEW] = ["0.3.7-preview", "v0.3.63-preview"];
-const DEPENDS = /depends on the version of kaas/;
+const [OLD, NEW, NEWEST] = ["0.3.7-preview", "v0.3.63-preview", "0.3.68-preview"];
 const DAMAGED = { pins: { billing: "kaas-1" }, stored: { billing: "{", search: offsets() } };
 
 const judged = (parts, options) => analyze(volume(parts), { transactionSlots: 1, ...options });
@@ -19,29 +18,62 @@ const codes = ({ findings }) => findings.filter(({ severity }) => severity !== "
 const finding = ({ findings }, code) => findings.find((one) => one.code === code);
 const steps = ({ answer }) => answer.steps.map((step) => `${stepText(step)} ${step.command ?? ""}`).join("\n");
 
-test("the tags of the pods give the release, and the option fills in for those that do not", () => {
-  for (const [tags, version, expected, limit] of [
+test("the option gives the release, and otherwise the tags of the pods do", () => {
+  for (const [tags, version, expected] of [
     [OLD, undefined, "0.3.7"],
     [NEW, undefined, "0.3.63"],
     [`${NEW}@sha256:0a`, undefined, "0.3.63"],
-    [NEW, "0.3.7", "0.3.63"],
-    ["0.4.1", undefined, "0.3.63", /kaas 0\.4\.1, which is judged as 0\.3\.63/],
-    [[NEW, "0.3.100-preview", NEW], undefined, "0.3.63", /kaas 0\.3\.100, which is judged as/],
-    ["0.3.40-preview", undefined, null, /both 0\.3\.7 and 0\.3\.63 count\. The brokers run 0\.3\.40/],
+    [NEWEST, undefined, "0.3.68"],
+    [NEW, "0.3.7", "0.3.7"],
+    ["0.4.1", undefined, "0.3.68"],
+    [[NEWEST, "0.3.100-preview", NEWEST], undefined, "0.3.68"],
+    ["0.3.40-preview", undefined, null],
     ["0.3.40-preview", "0.3.63", "0.3.63"],
-    [[OLD, NEW, NEW], "0.3.63", null, /different versions/],
-    ["0.1.0-preview", undefined, null, DEPENDS],
-    ["latest", undefined, null, DEPENDS],
-    [undefined, undefined, null, /--kaas-version/],
+    [[OLD, NEW, NEW], undefined, null],
+    ["0.1.0-preview", undefined, null],
+    ["2026.11.3", undefined, null],
+    ["latest", undefined, null],
+    [undefined, undefined, null],
     [undefined, "0.3.7", "0.3.7"],
   ]) {
     const { kaasVersion, answer } = judged({ tags, ...DAMAGED }, { version });
     assert.equal(kaasVersion, expected, String(tags));
-    if (limit) assert.match(answer.limits.join(), limit);
-    else assert.doesNotMatch(answer.limits.join(), /0\.3\./);
+    if (expected === null) assert.match(answer.limits.join(), /--kaas-version|0\.3\.7/, String(tags));
   }
-  assert.throws(() => judged(DAMAGED, { version: "0.3.40" }), /0\.3\.63/);
-  assert.doesNotMatch(judged({ stored: { search: offsets() } }).answer.limits.join(), DEPENDS);
+  assert.match(judged({ tags: NEW, ...DAMAGED }, { version: "0.3.7" }).answer.limits.join(), /0\.3\.63/);
+  assert.throws(() => judged(DAMAGED, { version: "0.3.40" }), /0\.3\.68/);
+  assert.doesNotMatch(judged({ stored: { search: offsets() } }).answer.limits.join(), /--kaas-version/);
+});
+
+test("without a tag, the marks in the files give the release, and a simulation runs the newest that fits", () => {
+  const ackers = { "marker_queue/ackers/kaas-0.json": '{"acks":1}' };
+  const pending = JSON.stringify({ ...JSON.parse(offsets()), pending: { 7: { offsets: { "orders/0": 9 } } } });
+  const marker = { transactionalId: "eos", producerId: 1, producerEpoch: 0, commit: true, coordinatorEpoch: 0 };
+  const queue = { "marker_queue/to-kaas-2/1-0.json": JSON.stringify({ ...marker, partitions: [] }) };
+  for (const [parts, known, simulated] of [
+    [{ stored: { search: pending } }, "0.3.68", "0.3.68"],
+    [{ stored: { search: offsets() }, files: ackers }, null, "0.3.68"],
+    [{ stored: { search: offsets() }, files: queue }, null, "0.3.63"],
+    [{ stored: { search: offsets() } }, null, "0.3.68"],
+  ]) {
+    assert.equal(judged(parts).kaasVersion, known);
+    assert.equal(new Cluster({ volume: volume(parts) }).answer().kaasVersion, simulated);
+  }
+});
+
+test("an unknown field is not healthy in a release that is later than any model", () => {
+  const stored = { search: JSON.stringify({ ...JSON.parse(offsets()), leases: {} }) };
+  const gate = (tags, parts) => judged({ tags, ...parts }, { requireHealthy: true });
+  assert.equal(gate(NEWEST, { stored }).gate.exitCode, 0);
+  const later = gate("0.3.90-preview", { stored });
+  assert.equal(later.gate.exitCode, 2);
+  const files = { "marker_queue/ackers/kaas-0.json": '{"acks":1}' };
+  assert.equal(gate("latest", { stored, files }).gate.exitCode, 2);
+  const upgraded = (parts) => diff(volume({ tags: NEWEST, stored }), volume({ tags: "0.3.90-preview", ...parts }));
+  assert.equal(upgraded({ stored: { search: offsets() } }).gate.exitCode, 0);
+  assert.equal(upgraded({ stored }).gate.exitCode, 2);
+  assert.doesNotMatch(JSON.stringify([later.answer, later.findings]), /Healthy|kaas ignores/);
+  assert.doesNotMatch(judged({ tags: "0.3.90-preview", stored }).answer.conclusion, /^Healthy/);
 });
 
 test("a damaged offsets file needs a restart only where it can be cached as empty", () => {
@@ -160,7 +192,7 @@ test("transactions and markers are judged by what each release does with them", 
   assert.match(finding(of(NEW, { "marker_queue/to-kaas-2/1-0.json": "{" }), "marker-refused").message, /\.bad/);
   for (const tags of [OLD, NEW, undefined])
     assert.deepEqual(codes(of(tags, { "marker_queue/to-kaas-2/c-00-1-0.json.bad": "{" })), ["marker-set-aside"]);
-  assert.match(judged({ ...DAMAGED, files: slot({ lastEpoch: 2 }) }).answer.limits.join(), /later than 0\.3\.7/);
+  assert.match(judged({ ...DAMAGED, files: slot({ lastEpoch: 2 }) }).answer.limits.join(), /--kaas-version/);
 });
 
 test("a version that the user gives stays in the snapshot and in the printed commands", () => {

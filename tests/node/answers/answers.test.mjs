@@ -85,7 +85,7 @@ const START = {
   autoCommitIntervalMs: 5000,
 };
 const scenario = (step, head = { clock: "auto", elections: "auto" }) => ({
-  ...{ scenario: 1, name: "t", title: "t", flavor: "kaas", topics: { orders: 4 }, ...head },
+  ...{ scenario: 1, name: "t", title: "t", flavor: "kaas", version: "0.3.68", topics: { orders: 4 }, ...head },
   steps: [START, { at: 22_000, ...step }],
 });
 

@@ -503,7 +503,7 @@ test("every reset waits for an Empty group, and fails if the tool refuses", () =
     beyondEnd,
     ...publishedCommands().filter((command) => / --reset-offsets (?!--all-groups|.* --dry-run)/.test(command)),
   ];
-  assert.equal(resets.length, 7);
+  assert.equal(resets.length, 8);
   const values = {
     GROUP: "g",
     NEW_GROUP: "g",
@@ -514,7 +514,7 @@ test("every reset waits for an Empty group, and fails if the tool refuses", () =
     OFFSETS_FILE: "t.csv",
   };
   for (const reset of resets) {
-    const command = `echo t,0,0 > t.csv; ${reset}`;
+    const command = `echo t,0,0 | tee t.csv > resume-group.csv; (${reset})`;
     const { status, committed } = run(command, { ...values, BUSY: 2 });
     assert.deepEqual([status, committed], [0, "g: t,0,0\n"], reset);
     assert.equal(run(command, { ...values, REFUSES: 1 }).status, 1, reset);
@@ -524,4 +524,11 @@ test("every reset waits for an Empty group, and fails if the tool refuses", () =
   for (const name of readdirSync(join(tests, "../src"), { recursive: true }).filter((path) => path.endsWith(".ftl"))) {
     assert.doesNotMatch(read(tests, "../src", name), /kafka-\S+ (--[^`\n]*)?--reset-offsets|HOST:9092/, name);
   }
+});
+
+test("few messages name a release of kaas, because they are chosen by its behaviour", () => {
+  const catalogues = readdirSync(join(tests, "../src"), { recursive: true }).filter((path) => path.endsWith(".ftl"));
+  const lines = catalogues.flatMap((name) => read(tests, "../src", name).split("\n"));
+  const naming = lines.filter((line) => /\b0\.3\.\d/.test(line));
+  assert.ok(naming.length > 0 && naming.length <= 30, naming.join("\n"));
 });

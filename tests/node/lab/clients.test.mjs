@@ -104,8 +104,9 @@ describe("kafkajs", { concurrency: true, timeout: 120_000 }, () => {
   }
 });
 
-test("kaas merges two transactions within 2 s on partitions of other brokers", async (t) => {
-  const { lab, logs, ...clients } = await labWithClients(t, { topics: { events: 3 } });
+/** The values that a read_committed consumer gets of two aborted transactions and a committed one, and the lab's log. */
+async function quickTransactions(t, version) {
+  const { lab, logs, ...clients } = await labWithClients(t, { version, topics: { events: 3 } });
   const producer = await clients.producer({ transactionalId: GROUP, idempotent: true, maxInFlightRequests: 1 });
   assert.notEqual(lab.coordinator(GROUP), "kaas-0", "kaas-0 leads the partitions");
   // Of three quick transactions, at most one pair has the brokers' poll between them.
@@ -117,6 +118,14 @@ test("kaas merges two transactions within 2 s on partitions of other brokers", a
   const seen = [];
   await clients.consumer(GROUP, "reader", async ({ message }) => seen.push(`${message.value}`));
   await until(t, () => seen.filter((value) => value === "commit").length === 3);
-  assert.match(logs.join("\n"), /replaced the marker file/);
   assert.deepEqual(runScenario(lab.scenario().text).failures, []);
+  return { seen, log: logs.join("\n") };
+}
+
+test("kaas 0.3.7 merges two transactions within 2 s on partitions of other brokers", async (t) => {
+  assert.match((await quickTransactions(t, "0.3.7")).log, /replaced the marker file/);
+});
+
+test("the newest kaas keeps quick transactions apart", async (t) => {
+  assert.deepEqual((await quickTransactions(t)).seen, ["commit", "commit", "commit"]);
 });

@@ -129,10 +129,11 @@ test("the CommonJS build, which Jest loads, starts a lab", async () => {
   await lab.close();
 });
 
-test("the lab serves either release of kaas", async (t) => {
+test("the lab serves each release of kaas", async (t) => {
   for (const [version, state] of [
     ["0.3.7", "Empty"],
     ["0.3.63", "Dead"],
+    ["0.3.68", "Dead"],
   ]) {
     const clients = await labWithClients(t, { version });
     const { groups } = await (await clients.admin()).describeGroups(["unknown"]);

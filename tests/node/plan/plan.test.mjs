@@ -56,7 +56,7 @@ test("killed brokers give the recorded moves, and a killed controller the record
     result.steps.map(({ bill }) => bill.recoverySeconds),
     [5, 8, 22],
   );
-  assert.match(said(result), /erases the group.*about 17 s/);
+  assert.match(said(result), /rewind or erase the group.*about 17 s/);
   assert.equal(plan(pinned, { restart: ["kaas-0"] }).steps[0].bill.recoverySeconds, 7);
 });
 
@@ -145,14 +145,14 @@ test("a condition names the groups that it concerns", () => {
   const old = restart(1, copy, "--kaas-version", "0.3.7").stdout;
   assert.match(old, /^Stop the consumers first\. 1 group can lose unstored commits.*: "team\/app"/);
   // 0.3.63 would not find this file.
-  assert.match(restart(2, copy).stdout, /depends on the version of kaas/);
+  assert.match(restart(2, copy).stdout, /--kaas-version/);
 });
 
 test("the verdict comes first in both languages, and unknown time is not shown as zero", () => {
   const path = recording(KILLED, "1-before");
   assert.match(
     restart(1, path).stdout,
-    /^Stop the consumers first\. All 6 groups can lose offsets if .*\n {2}In kaas 0\.3\.7, a commit that .*\n\nCarry out the plan\n[\s\S]*\n\n {2}If the consumers keep running\n {2}Longest failover and rejoin +8 s\n/,
+    /^Stop the consumers first\. All 6 groups can lose offsets if .*\n {2}A commit that .*\n\nCarry out the plan\n[\s\S]*\n\n {2}If the consumers keep running\n {2}Longest failover and rejoin +8 s\n/,
   );
   assert.deepEqual(
     numbered(restart(1, path).stdout).map((step) => step.split(" ", 3).join(" ")),
@@ -213,7 +213,7 @@ test("a plan that causes an outage or exceeds a limit has no step that restarts 
   const path = recording(KILLED, "1-before");
   assert.match(
     restart(1, path).stdout,
-    /erases the group.s other offsets.*1 at a time: kaas-2, kaas-1, kaas-0.*saves the offsets/s,
+    /rewind or erase the group.s other offsets.*1 at a time: kaas-2, kaas-1, kaas-0.*saves the offsets/s,
   );
   for (const flag of ["--batch=3", "--fail-on=moved>1"])
     assert.doesNotMatch(restart(1, path, flag).stdout, /Restart the/);
@@ -260,8 +260,11 @@ test("an outage is the headline, and moves and outages warn against a reset", ()
   for (const change of [together, [0, 1, 2].map((ordinal) => ({ down: `kaas-${ordinal}` }))]) {
     assert.match(plan(pinned, change).answer.conclusion, /6 of 6 groups cannot commit/);
   }
-  assert.match(said(plan(pinned, together)), /Offsets can be lost\..*reset before any member has joined erases.*save/);
-  assert.match(said(plan(pinned, RESTART)), /before any member has joined erases/);
+  assert.match(
+    said(plan(pinned, together)),
+    /Offsets can be lost\..*reset before any member has joined can rewind or erase.*save/,
+  );
+  assert.match(said(plan(pinned, RESTART)), /before any member has joined can rewind or erase/);
 });
 
 test("no limit passes without the offsets folder", () => {

@@ -11,25 +11,29 @@ const pins = { billing: "kaas-1", search: "kaas-2", audit: "kaas-0" };
 const stored = { billing: offsets(), search: offsets(), audit: offsets(), hashed: offsets() };
 
 const stopped = ({ answer }) => answer.steps.flatMap(({ groups }) => groups ?? []);
-const risksEveryMove = ({ answer }) => /every group that moves/.test(answer.reason);
+const risksOffsets = ({ answer }) => /can lose offsets/.test(answer.conclusion);
 
 test("a restart risks every group that moves, for the reason of its release", () => {
   const [old, current, unknown] = [OLD, NEW, undefined].map((tags) =>
     plan(volume({ tags, pins, stored }), { restart: "all" }),
   );
-  assert.match(old.answer.reason, /erases/);
-  assert.match(current.answer.reason, /rewinds or erases .* every group that moves/);
+  assert.match(old.answer.reason, /has joined erases/);
+  assert.match(current.answer.reason, /rewinds or erases .* stale cache/);
   assert.doesNotMatch(JSON.stringify(current.answer), /before any member has joined|0\.3\.7/);
-  assert.match(unknown.answer.limits.join(), /depends on the version/);
+  assert.match(unknown.answer.limits.join(), /--kaas-version/);
   for (const one of [old, current, unknown]) assert.deepEqual(stopped(one), Object.keys(stored).sort());
 });
 
 test("a broker that has just started has no stale cache, but can still be a second writer", () => {
-  const files = volume({ tags: NEW, brokers: 2, pins: { billing: "kaas-1" }, stored: { billing: offsets() } });
+  // A group that is committing must stop for any move, because guard waits for it.
+  const idle = (file) => (file.path.includes("billing") ? { ...file, modifiedMs: NOW_MS - 500_000 } : file);
+  const files = volume({ tags: NEW, brokers: 2, pins: { billing: "kaas-1" }, stored: { billing: offsets() } }).map(
+    idle,
+  );
   const fresh = { restart: ["kaas-0"], how: "kill" };
-  assert.ok(risksEveryMove(plan(files, { down: "kaas-1" })));
-  assert.ok(!risksEveryMove(plan(files, [fresh, { down: "kaas-1" }])));
-  assert.ok(risksEveryMove(plan(files, [fresh, { drain: "kaas-1" }])));
+  assert.ok(risksOffsets(plan(files, { down: "kaas-1" })));
+  assert.ok(!risksOffsets(plan(files, [fresh, { down: "kaas-1" }])));
+  assert.ok(risksOffsets(plan(files, [fresh, { drain: "kaas-1" }])));
 });
 
 test("the only broker of 0.3.63 restarts while its consumers run", () => {

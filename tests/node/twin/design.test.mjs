@@ -12,6 +12,8 @@ import { sampleArchive } from "../../support/node/samples.mjs";
 const VOLUME = sampleArchive("healthy");
 const files = await readVolume(VOLUME);
 const twin = (exit, ...args) => cli(exit, ["twin", VOLUME, ...args]);
+/** The release for which the repairs were proposed. */
+const OLD = "--kaas-version=0.3.7";
 
 test("twin compares a design with kaas on a snapshot, in text and in Markdown", () => {
   const { status, stdout } = twin(0, "--rule", "offsetsLoad=after-move", "--rule", "placement=rendezvous");
@@ -22,8 +24,8 @@ test("twin compares a design with kaas on a snapshot, in text and in Markdown", 
 });
 
 test("the JSON is the library's result, and its counterexamples fail", () => {
-  const printed = JSON.parse(twin(0, "--rule", "offsetsLoad=after-move", "--format", "json").stdout);
-  assert.deepEqual(printed, compareDesign(files, { rules: { offsetsLoad: "after-move" } }));
+  const printed = JSON.parse(twin(0, OLD, "--rule", "offsetsLoad=after-move", "--format", "json").stdout);
+  assert.deepEqual(printed, compareDesign(files, { version: "0.3.7", rules: { offsetsLoad: "after-move" } }));
   const worse = printed.guarantees.filter(({ trend }) => trend === "worse");
   assert.deepEqual(
     worse.map(({ guarantee, kaas, design }) => [guarantee, kaas.holds, runScenario(design.scenario).ok]),
@@ -42,7 +44,7 @@ for (const { name, args, exit, mustSay, mustNotSay } of json("cases/designs/case
 }
 
 test("--fail-on worse stops a design that loses offsets which kaas keeps", () => {
-  const gated = (exit, value, ...more) => twin(exit, "--rule", `offsetsLoad=${value}`, "--fail-on", ...more);
+  const gated = (exit, value, ...more) => twin(exit, OLD, "--rule", `offsetsLoad=${value}`, "--fail-on", ...more);
   const [worse, better] = [gated(1, "after-move", "worse"), gated(0, "always", "worse")];
   assert.deepEqual([worse.status, better.status, gated(2, "always", "error").status], [1, 0, 2]);
   assert.match(worse.stderr, /kaas keeps are lost if the group moves during a transaction/);
@@ -53,7 +55,7 @@ test("--fail-on worse stops a design that loses offsets which kaas keeps", () =>
 test("twin and explore draw the order of events", () => {
   const drawn = twin(0, "--rule", "offsetsLoad=if-uncached", "--format", "svg").stdout;
   assert.match(drawn, /^<svg[\s\S]*Partition 0 is rewound from 40 to 10/);
-  const all = cli(0, ["explore", "--depth", "3", "--rule", "offsetsLoad=always", "--format", "svg"]).stdout;
+  const all = cli(0, ["explore", OLD, "--depth", "3", "--rule", "offsetsLoad=always", "--format", "svg"]).stdout;
   assert.match(all, /The offset of partition 1 is erased[\s\S]*Both offsets are kept[\s\S]*assignment\.json/);
 });
 
@@ -103,20 +105,18 @@ for (const [rules, message] of [
   });
 }
 
-test("explore searches both releases, unless an option or the scenario names one", () => {
-  const erases = (result) => result.offsets.verdicts[0].steps.length > 0;
-  const both = explore({}, { depth: 3 });
-  assert.deepEqual([both.version, erases(both)], ["0.3.7", true]);
-  assert.deepEqual([both.otherVersion.version, erases(both.otherVersion)], ["0.3.63", false]);
-  assert.deepEqual(explore({}, { depth: 3, version: "0.3.63" }), both.otherVersion);
-  assert.equal(explore({ version: "0.3.7" }, { depth: 1 }).otherVersion, null);
-  const { stdout } = cli(0, ["explore", "--depth", "3"]);
-  assert.match(stdout, /^kaas 0\.3\.63 violates 3 of 21 invariants\. kaas 0\.3\.7 violates 6/);
-  assert.match(stdout, /Violated in 0\.3\.7: A commit never erases[\s\S]*Violated in both releases: Two brokers/);
+test("explore searches the newest release, unless an option or the scenario names another", () => {
+  const found = ({ version, offsets }) => [version, offsets.verdicts[0].steps.length > 0];
+  assert.deepEqual(found(explore({}, { depth: 3 })), ["0.3.68", false]);
+  assert.deepEqual(found(explore({}, { depth: 3, version: "0.3.7" })), ["0.3.7", true]);
+  assert.deepEqual(found(explore({ version: "0.3.7" }, { depth: 3 })), ["0.3.7", true]);
+  const stored = join(tests, "cases/releases/shutdown.json");
+  assert.match(cli(0, ["explore", stored, "--depth", "1"]).stdout, /kaas 0\.3\.7 /);
+  assert.match(cli(0, ["explore", "--depth", "3"]).stdout, /^kaas 0\.3\.68 violates \d+ of 21 invariants/);
 });
 
 test("explore takes rules, and says which of them it cannot notice", () => {
-  const isBroken = (rules) => explore({}, { depth: 3, rules }).offsets.verdicts[0].steps.length > 0;
+  const isBroken = (rules) => explore({}, { depth: 3, rules, version: "0.3.7" }).offsets.verdicts[0].steps.length > 0;
   assert.deepEqual([isBroken({}), isBroken({ offsetsLoad: "if-uncached" })], [true, false]);
   assert.match(cli(0, ["explore", "--depth", "1", "--rule", "statusMs=500"]).stdout, /no effect/);
 });
@@ -144,7 +144,7 @@ for (const flags of [
 ]) {
   test(`plan ${flags} is a question about a proposal, without a decision or a command`, () => {
     const printed = (format) => cli(0, ["plan", SNAPSHOT, ...flags.split(" "), "--all", "--format", format]).stdout;
-    assert.match(printed("text"), /^A proposal, not kaas 0\.3\.7 \(\w+=[\w-]+\)\. /);
+    assert.match(printed("text"), /^A proposal, not kaas 0\.3\.63 \(\w+=[\w-]+\)\. /);
     for (const format of ["text", "md"]) assert.doesNotMatch(printed(format), /\bGo\b|No-go|kubectl|guard /);
     assert.doesNotMatch(printed("json"), /\bGo\b|kubectl|guard /);
     const { answer, verdict } = JSON.parse(printed("json"));

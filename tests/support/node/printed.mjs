@@ -25,7 +25,7 @@ function inlineCommands(text) {
 }
 
 /** These need the files or the state of their own incident. */
-const OF_INCIDENT = /restore\.sh|all-offsets\.csv|--reassignment-json-file|add-controller|BACKUP_DIR/;
+const OF_INCIDENT = /restore\.sh|all-offsets\.csv|--reassignment-json-file|add-controller|BACKUP_DIR|resume-group\.csv/;
 
 /** Those of all entries that `runbook()` returns which can run on any cluster, once each. */
 export function runbookCommands(entries) {

@@ -94,6 +94,9 @@ pub fn answer(
                     if answer.can_erase_offsets { { " " }{ link.clone() } }
                 </p>
             }
+            if let Some(note) = answer.release_note() {
+                <p class="answer-release">{ tell(&note) }</p>
+            }
             if is_long && !answer.steps.is_empty() {
                 <button type="button" class="btn answer-skip" onclick={|_| dom::focus(".answer-remedy")}>{ t(keys::COMMON_TO_STEPS) }</button>
             }

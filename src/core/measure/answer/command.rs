@@ -95,6 +95,7 @@ pub enum Command {
     /// Saves the offsets in this file of a kaas group in a new file for [`Self::ReplaceGroup`].
     ListResumeOffsets {
         file: Name,
+        group: Name,
         /// Whether a staged offset counts where it is higher than the stored one.
         has_staged: bool,
     },
@@ -383,29 +384,29 @@ impl Command {
                     "--group={group} --reset-offsets --all-topics --to-current --dry-run --export"
                 );
                 format!(
-                    "{}{AND}offsets=$({} | {IS_OFFSET}){AND}(set -C; printf '%s\\n' \"$offsets\" > {})",
+                    "{}{AND}offsets=$({} | grep -E {OFFSET_LINE}){AND}(set -C; printf '%s\\n' \"$offsets\" > {})",
                     until_empty(&group, ""),
                     shell.tool("kafka-consumer-groups", &arguments),
                     shell.variable(Variable::OffsetsFile)
                 )
             }
-            Self::ListResumeOffsets { file, has_staged } => {
+            Self::ListResumeOffsets { file, group, has_staged } => {
                 let read = shell.in_pod("cat ") + &shell.file(file.as_deref());
-                let stored = if *has_staged { "" } else { r#" sed 's/"pending":.*//' |"# };
-                let csv = shell.variable(Variable::OffsetsFile);
+                let masked = if *has_staged { "" } else { MASK_STAGED };
+                let csv = resume_list(group.as_deref());
                 format!(
-                    "offsets=$({read}){AND}(set -C; printf '%s\\n' \"$offsets\" |{stored} {HIGHEST_OFFSETS} > {csv}){AND}cat {csv}"
+                    "offsets=$({read}){AND}(set -C; printf '%s\\n' \"$offsets\" | {masked}{HIGHEST_OFFSETS} > {csv}){AND}cat {csv}"
                 )
             }
             Self::ReplaceGroup(group) => {
+                let csv = resume_list(group.as_deref());
                 let group = shell.value(group.as_deref(), Variable::Group);
-                let csv = shell.variable(Variable::OffsetsFile);
                 let run = |arguments: &str| {
                     shell.tool("kafka-consumer-groups", &format!("--group={group} {arguments}"))
                 };
-                // The deletion fails if this is run again, and the reset must still follow.
+                // The deletion fails if this is run again, and the reset must still follow. A used list must not serve a later repair.
                 format!(
-                    "[ -f {csv} ]{AND}{}{AND}{{ {};\n[ ! -s {csv} ] || {} | {HAS_OFFSETS}; }}",
+                    "[ -s {csv} ]{AND}! grep -Ev {OFFSET_LINE} {csv}{AND}{}{AND}{{ {};\n{} | {HAS_OFFSETS}; }}{AND}rm {csv}",
                     until_empty(&group, " 2>&1"),
                     run("--delete"),
                     run(&format!("--reset-offsets --from-file {csv} --execute"))
@@ -475,9 +476,11 @@ const HAS_OFFSETS: &str = "awk '1; / [0-9]+ +[0-9]+ *$/ {ok=1} END {exit !ok}'";
 const LED_WITHOUT_BROKER: &str =
     r#"$3 == "Partition:" && $6 ~ /^[0-9]+$/ && !index("," $10 ",", "," id ",") {print $2 "-" $4}"#;
 /// Turns a kaas offsets file into the lines of an export, with the highest offset that it has of each partition.
-const HIGHEST_OFFSETS: &str = r#"grep -o '"[^"]*/[0-9]*":[0-9][0-9]*' | tr -d '"' | tr '/:' ',,' | sort -t, -k3,3nr | awk -F, '!seen[$1, $2]++'"#;
+const HIGHEST_OFFSETS: &str = r#"grep -o '"[^"]*/[0-9]*":[0-9?][0-9]*' | tr -d '"' | tr '/:' ',,' | sort -t, -k3,3nr | awk -F, '!seen[$1, $2]++'"#;
 /// A line of an export. The tool prints its refusal to stdout too.
-const IS_OFFSET: &str = "grep -E '^[^,]+,[0-9]+,[0-9]+$'";
+const OFFSET_LINE: &str = "'^[^,]+,[0-9]+,[0-9]+$'";
+/// Replaces each staged offset of an offsets file with `?`, which sorts below a stored one.
+const MASK_STAGED: &str = r#"awk -F'"pending":' '{gsub(/:[0-9]+/, ":?", $2); print $1, $2}' | "#;
 
 impl System {
     /// The variant that a message selects.
@@ -524,7 +527,15 @@ impl ResetTo {
 
 /// A local file name that resembles that of `path` and needs no quoting.
 fn backup_name(path: Option<&str>) -> String {
-    let name = path.and_then(|path| path.rsplit('/').next()).unwrap_or("file");
+    local_name("backup-", path.and_then(|path| path.rsplit('/').next()).unwrap_or("file"))
+}
+
+/// The local file with the offsets from which a group is to resume.
+fn resume_list(group: Option<&str>) -> String {
+    local_name("resume-", group.unwrap_or("group")) + ".csv"
+}
+
+fn local_name(prefix: &str, name: &str) -> String {
     let plain = name.chars().filter(|ch| ch.is_ascii_alphanumeric() || "-_.".contains(*ch));
-    "backup-".chars().chain(plain).take(BACKUP_NAME_MAX).collect()
+    prefix.chars().chain(plain).take(BACKUP_NAME_MAX).collect()
 }

@@ -104,7 +104,29 @@ pub async fn if_pods_are_replaced<P: Progress>(
     let classes = GroupClasses::for_changes(groups, &replaced, design);
     let played = play(&classes, &replaced, design, Some(exposure), progress).await?;
     let exposed = Vec::from_iter(played.exposed(&classes));
-    Ok(Some(Replaced { exposed, separated: played.separated(&classes), moves: played.plan.moves }))
+    let mut separated = played.separated(&classes);
+    // Some pods may leave the list and others not, so a later restart need not undo the separation by an earlier one.
+    let rows = groups.start.assignment.brokers.iter().map(|row| row.id.to_string());
+    let is_replaced = |id: &String| {
+        replaced.iter().any(|change| match change {
+            Change::Restart {
+                restart: BrokerSelection::These(ids),
+                how: ShutdownMode::Replace,
+                ..
+            } => ids.contains(id),
+            own => matches!(own, Change::Restart { how: ShutdownMode::Replace, .. }),
+        })
+    };
+    for id in rows.filter(|id| !groups.start.staged_offsets.is_empty() && is_replaced(id)) {
+        let alone = [restart(vec![id], ShutdownMode::Replace)];
+        let classes = GroupClasses::for_changes(groups, &alone, design);
+        separated.extend(play(&classes, &alone, design, None, progress).await?.separated(&classes));
+    }
+    Ok(Some(Replaced { exposed, separated, moves: played.plan.moves }))
+}
+
+const fn restart(brokers: Vec<String>, how: ShutdownMode) -> Change {
+    Change::Restart { restart: BrokerSelection::These(brokers), how, batch: NonZeroU32::MIN }
 }
 
 /// The groups that can lose offsets if these brokers' pods are replaced in turn, and leave the broker list meanwhile.
@@ -117,11 +139,7 @@ pub fn exposed_by_restart(
     design: Rules,
     exposure: Exposure,
 ) -> Result<Vec<Arc<str>>, ModelError> {
-    let changes = [Change::Restart {
-        restart: BrokerSelection::These(brokers),
-        how: ShutdownMode::default(),
-        batch: NonZeroU32::MIN,
-    }];
+    let changes = [restart(brokers, ShutdownMode::default())];
     let groups = Groups::of(start, &Active::Inferred, 0);
     let replaced = if_pods_are_replaced(&groups, &changes, design, exposure, &Uninterrupted);
     Ok(complete(replaced)?.unwrap_or_default().exposed)

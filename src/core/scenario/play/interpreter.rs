@@ -18,7 +18,7 @@ use crate::error::{Path, ScenarioError};
 use crate::keys;
 use crate::read::without_steps;
 use crate::step::Action;
-use crate::value::{ForJavaScript, brief, in_version, member};
+use crate::value::{ForJavaScript, brief, member, of_script};
 use crate::written::ClusterCommand;
 use crate::{StepParser, command_from_json, read_json, wire};
 
@@ -82,7 +82,7 @@ impl Interpreter {
         files: &[(String, String)],
         version: Version,
     ) -> Result<Self, RunError> {
-        let start = without_steps(in_version(read_json(head)?, version), files)?;
+        let start = without_steps(of_script(read_json(head)?, version), files)?;
         let mut simulation = start.start(None)?;
         simulation.set_retention(Retention::Events);
         Ok(Self { parser: StepParser::new(&start.head), simulation, journal: Journal::new(start) })

@@ -5,10 +5,11 @@ use std::sync::Arc;
 
 use orrery_input::copy::Extras;
 use orrery_input::tables::{Location, TableError};
-use orrery_input::volume::Gap;
+use orrery_input::volume::{Gap, Volume};
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
+use orrery_model::kaas::offsets::{AnomalyKind, OffsetsFile};
 
 use crate::keys;
 use crate::registry::Severity;
@@ -91,6 +92,20 @@ impl GroupNames {
 impl Unchecked {
     pub(crate) fn healthz(extras: &Extras) -> Option<Self> {
         (extras.may_block_healthz()).then(|| Self::Healthz(extras.silent_brokers.clone()))
+    }
+
+    pub(crate) fn later_fields(volume: &Volume) -> Option<Self> {
+        let in_group = |file: &OffsetsFile| {
+            file.anomalies.iter().any(|own| own.kind == AnomalyKind::UnknownField)
+                || file.pending.as_ref().is_some_and(|own| own.has_unknown_field)
+        };
+        let slots = volume.slots.iter().filter_map(|file| file.content.loaded());
+        let has_any = || {
+            volume.accepted().is_some_and(|own| !own.unknown_fields().is_empty())
+                || volume.groups.iter().filter_map(|file| file.content.loaded()).any(in_group)
+                || slots.flat_map(|slot| slot.entries.values()).any(|one| one.has_unknown_field)
+        };
+        (volume.version.may_be_unmodelled() && has_any()).then_some(Self::LaterFields)
     }
 
     /// The worst severity that the check can report.

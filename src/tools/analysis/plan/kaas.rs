@@ -123,7 +123,7 @@ pub(super) async fn predict<P: Progress>(
         ),
         has_kill: changes.iter().any(is_kill),
         gaps,
-        caveats: Vec::from_iter(start.unheard.clone().map(Lack::new).into_iter().chain(activity)),
+        caveats: Vec::from_iter(start.unchecked.iter().cloned().map(Lack::new).chain(activity)),
         notes,
         limits,
     };

@@ -1,6 +1,7 @@
 //! Redacts a plan and the facts of its answer.
 
 use orrery_measure::plan::Load;
+use orrery_model::base::collect::Collect;
 
 use super::facts::Facts;
 use super::{PlanStart, Rollout};
@@ -62,6 +63,8 @@ impl Redaction {
             }
         }
         facts.exposed.iter_mut().chain(&mut facts.committing).for_each(|id| self.replace(id));
+        let pairs = facts.separated.iter();
+        facts.separated = pairs.map(|(id, group)| (self.name(id), self.name(group))).into_set();
         for lack in facts
             .limits
             .iter_mut()

@@ -37,8 +37,8 @@ pub struct PlanStart {
     pub problems: Vec<Problem>,
     /// Whether the snapshot has the modification times that show a frozen broker.
     pub has_file_times: bool,
-    /// Says which brokers were not heard from, if that is no problem of theirs.
-    pub unheard: Option<Message>,
+    /// Says which brokers were not heard from, if that is no problem of theirs, and whether fields were not understood.
+    pub unchecked: Vec<Message>,
     /// Whether the snapshot shows the `StatefulSet`.
     pub has_stateful_set: bool,
     /// The groups that may be committing. `None` stands for all.
@@ -60,7 +60,7 @@ impl From<Start> for PlanStart {
             has_exempt_groups: false,
             gaps: Vec::new(),
             has_file_times: true,
-            unheard: None,
+            unchecked: Vec::new(),
             has_stateful_set: false,
             committing: None,
             accepted: BTreeSet::new(),
@@ -119,6 +119,7 @@ impl PlanStart {
         });
         let clock = Clock::of(volume, snapshot.time);
         let staged_offsets = staged_offsets(volume, &clock);
+        let unchecked = [Unchecked::healthz(snapshot.extras), Unchecked::later_fields(volume)];
         let staging = staged_offsets.iter().map(|(_, group)| group.clone());
         let committing = clock.committing(volume).chain(staging);
         Some(Self {
@@ -127,7 +128,7 @@ impl PlanStart {
             gaps: volume.gaps(),
             problems: Vec::new(),
             has_file_times: clock.has_file_times(),
-            unheard: Unchecked::healthz(snapshot.extras).map(|check| check.message()),
+            unchecked: unchecked.iter().flatten().map(Unchecked::message).collect(),
             has_stateful_set: snapshot.extras.rollout.is_some(),
             committing: clock.has_file_times().then(|| committing.into_set()),
             cluster: Start {

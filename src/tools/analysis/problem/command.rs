@@ -30,6 +30,7 @@ impl Problem {
             Action::Repair => Some(Command::RepairFile(shown(Some(&self.file)), facts.fix?)),
             Action::ListResumeOffsets => Some(Command::ListResumeOffsets {
                 file: shown(Some(&self.file)),
+                group: shown(group),
                 has_staged: facts.marker == Some(MarkerType::Commit),
             }),
             Action::Reset(ResetTo::PartitionStart)

@@ -197,7 +197,7 @@ impl Redaction {
         *name = self.name(name);
     }
 
-    fn name(&self, name: &str) -> String {
+    pub(crate) fn name(&self, name: &str) -> String {
         self.pseudonym(name).as_ref().to_owned()
     }
 

@@ -141,7 +141,9 @@ impl Action {
             Self::Restart => delete_pod(broker, &[]),
             Self::Reset(to) => Command::Reset { group, topic: None, partitions: Vec::new(), to },
             Self::ExportGroup => Command::ExportGroup,
-            Self::ListResumeOffsets => Command::ListResumeOffsets { file, has_staged: false },
+            Self::ListResumeOffsets => {
+                Command::ListResumeOffsets { file, group, has_staged: false }
+            }
             Self::ReplaceGroup => Command::ReplaceGroup(group),
             Self::PrintOffsets => Command::PrintOffsets(group),
             Self::DeleteOffsets => Command::DeleteOffsets,

@@ -209,8 +209,7 @@ impl Volume {
         let mut texts = files.iter().filter_map(entry).into_map();
         let is_own = version == self.version.simulated();
         self.hidden_groups.iter().filter(|_| is_own).for_each(|file| _ = texts.remove(&file.path));
-        let nested = self.nested_groups.iter();
-        let groups = self.groups.iter().chain(nested).filter_map(|file| {
+        let groups = self.groups.iter().filter_map(|file| {
             let path =
                 if is_own { version.offsets_path(&file.group_id)? } else { file.path.clone() };
             Some((path, texts.remove(&file.path).unwrap_or_else(|| "unreadable".to_owned())))

@@ -140,6 +140,13 @@ impl RunningVersion {
         Some(self.newest).filter(|tag| *tag > Version::default().tag() && *tag != UNBOUNDED)
     }
 
+    /// Whether a broker can be later than any model: by its tag, or because it has none and the files have the latest marks.
+    #[must_use]
+    pub fn may_be_unmodelled(self) -> bool {
+        let is_open = self.newest == UNBOUNDED && self.surely(Behaviour::AcknowledgesMarkers);
+        is_open || self.unmodelled().is_some()
+    }
+
     /// The argument by which a message selects `[yes]` or `[no]` for a behaviour. In doubt there is none, and its default applies.
     #[must_use]
     pub fn argument(self, behaviour: Behaviour) -> Option<(&'static str, &'static str)> {

@@ -63,10 +63,19 @@ pub fn StepFigure(props: &StepFigureProps) -> Html {
     }
 }
 
+/// With more, a slide has room only for the actions of its answer.
+const COMMAND_LINES_MAX: usize = 10;
+
 /// A step's answer, or else its logs, commands and output.
 pub fn in_place_of_figure(shown: &ShownStep) -> Html {
     if let Some(own) = shown.answer() {
-        return html! { <div class="card present-answer">{ answer::answer(&own.essentials(), "h2", Additions::default()) }</div> };
+        let mut own = own.essentials();
+        let commands = own.steps.iter().filter_map(|step| step.command.as_ref());
+        let lines: usize = commands.map(|one| one.text(&own.target).lines().count()).sum();
+        if lines > COMMAND_LINES_MAX {
+            own.steps.iter_mut().for_each(|step| step.command = None);
+        }
+        return html! { <div class="card present-answer">{ answer::answer(&own, "h2", Additions::default()) }</div> };
     }
     let part = |(text, is_marked): (&str, bool)| {
         let text = text.to_owned();

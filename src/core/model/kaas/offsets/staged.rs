@@ -14,6 +14,7 @@ use crate::base::messages::Message;
 use crate::keys;
 
 pub const PENDING: &str = "pending";
+const STAGED_FIELDS: [&str; 2] = ["offsets", "metadata"];
 
 /// A release that stages offsets in memory ignores the field, so its error does not fail the file.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -21,6 +22,7 @@ pub struct Pending {
     pub at: Pos,
     /// By producer id.
     pub entries: Result<BTreeMap<i64, Staged>, JsonError>,
+    pub has_unknown_field: bool,
 }
 
 /// The offsets of one producer, keyed by `topic/partition`. Empty metadata clears the stored text.
@@ -36,7 +38,13 @@ impl Pending {
         let member = file.as_object()?.iter().find(|member| member.key == PENDING)?;
         let entries = Fields::of(file, Path::root(), &[PENDING])
             .and_then(|fields| fields.optional(PENDING, entries));
-        Some(Self { at: member.at, entries: entries.map(Option::unwrap_or_default) })
+        let producers = member.value.as_object().into_iter().flatten();
+        let mut fields = producers.filter_map(|own| own.value.as_object()).flatten();
+        Some(Self {
+            at: member.at,
+            entries: entries.map(Option::unwrap_or_default),
+            has_unknown_field: fields.any(|own| !STAGED_FIELDS.contains(&own.key.as_str())),
+        })
     }
 }
 
@@ -54,7 +62,7 @@ fn entries(json: &Json, path: &Path) -> Result<BTreeMap<i64, Staged>, JsonError>
 
 impl Staged {
     fn of(json: &Json, path: &Path) -> Result<Self, JsonError> {
-        let fields = Fields::of(json, path.clone(), &["offsets", "metadata"])?;
+        let fields = Fields::of(json, path.clone(), &STAGED_FIELDS)?;
         let offsets = fields.optional("offsets", |own, path| map(own, path, json::integer))?;
         let metadata = fields.optional("metadata", |own, path| map(own, path, json::string))?;
         Ok(Self { offsets: values(offsets), metadata: values(metadata) })

@@ -88,6 +88,7 @@ impl Regressions {
             worse.coverage.missing.push(keys::VERDICT_NO_ASSIGNMENT.into());
         }
 
+        worse.coverage.missing.extend(Unchecked::later_fields(after).map(|own| own.message()));
         worse.check_rollout(inputs.extras, ignore);
         let [old_extras, new_extras] = inputs.extras;
         match Unchecked::healthz(new_extras) {

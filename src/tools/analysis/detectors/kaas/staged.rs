@@ -38,22 +38,25 @@ pub(super) fn findings(
         if let (Err(error), true) = (&pending.entries, stages) {
             found.push(new(OFFSETS_FILE_REFUSED).with_error(error));
         }
-        // The repair takes the higher offsets of all entries or of none.
+        let stranded = file.staged().map(|(id, staged)| (id, staged, producers.get(&id).copied()));
+        let stranded = Vec::from_iter(stranded.filter(|(_, staged, txn)| match stages {
+            true => !txn.is_some_and(|txn| is_in_flight(txn, group, staged, view, clock)),
+            // An older release drops the field, which loses only offsets that are ahead.
+            false => is_ahead(file, staged),
+        }));
+        // One repair serves all entries of the group.
         let are_committed = are_higher_offsets_committed(file, &producers);
-        for (producer, staged) in file.staged() {
-            let txn = producers.get(&producer);
-            if stages && txn.is_some_and(|txn| is_in_flight(*txn, group, staged, view, clock)) {
-                continue;
-            }
+        let ids = Vec::from_iter(stranded.iter().filter_map(|(.., txn)| txn.map(|txn| txn.id)));
+        let suffix = view.and_then(|view| suffix_for(&ids, &group.group_id, view));
+        for (producer, staged, txn) in stranded {
             let items = staged.offsets.iter().map(|(key, offset)| format!("{key}={offset}"));
-            let is_ahead = compared(file, staged).any(|[own, stored]| own > stored);
             let finding = new(STAGED_OFFSETS_STRANDED)
                 .at(&Path::root().member(PENDING), pending.at)
                 .with("producer", producer.to_string())
-                .with("variant", if is_ahead { "ahead" } else { "behind" })
+                .with("variant", if is_ahead(file, staged) { "ahead" } else { "behind" })
                 .with("missing", if txn.is_some() { "none" } else { "id" })
                 .with_outcome(if are_committed { Commit } else { Abort })
-                .with_suffix(txn.and_then(|txn| suffix_for(txn.id, &group.group_id, view?)))
+                .with_suffix(suffix)
                 .items(&Vec::from_iter(items));
             found.push(txn.iter().fold(finding, |own, txn| own.with_transaction(txn.id)));
         }
@@ -74,7 +77,8 @@ fn is_in_flight(
     // A snapshot reads the slot and the group's file at different moments, so it can miss the transaction of a busy producer.
     let is_missed = || {
         let mut offsets = group.content.loaded().into_iter().flat_map(|own| compared(own, staged));
-        clock.is_recent(group.modified_ms) && offsets.all(|[own, stored]| own >= stored)
+        [group.modified_ms, txn.file.modified_ms].into_iter().all(|ms| clock.is_recent(ms))
+            && offsets.all(|[own, stored]| own >= stored)
     };
     view.is_none_or(|view| view.transaction_owner(txn.id).broker == view.coordinator(id))
         && (is_open && txn.state.groups.contains(id) || is_missed())
@@ -85,13 +89,16 @@ fn are_higher_offsets_committed(
     file: &OffsetsFile,
     producers: &BTreeMap<i64, SlotEntry<'_>>,
 ) -> bool {
-    let is_ahead = |staged: &Staged| compared(file, staged).any(|[own, stored]| own > stored);
-    let mut ahead = file.staged().filter(|(_, staged)| is_ahead(staged)).peekable();
+    let mut ahead = file.staged().filter(|(_, staged)| is_ahead(file, staged)).peekable();
     ahead.peek().is_some()
         && ahead.all(|(producer, _)| {
             let state = producers.get(&producer).map(|txn| txn.state.state);
             matches!(state, Some(PrepareCommit | CompleteCommit))
         })
+}
+
+fn is_ahead(file: &OffsetsFile, staged: &Staged) -> bool {
+    compared(file, staged).any(|[own, stored]| own > stored)
 }
 
 /// Each staged offset with the stored one, which is -1 if there is none.

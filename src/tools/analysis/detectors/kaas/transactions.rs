@@ -78,7 +78,7 @@ struct Context<'a> {
 /// A transaction and the slot file that stores it.
 #[derive(Clone, Copy)]
 pub(super) struct SlotEntry<'a> {
-    file: &'a SlotFile,
+    pub file: &'a SlotFile,
     pub id: &'a str,
     pub state: &'a Transaction,
 }
@@ -329,14 +329,15 @@ fn elsewhere(txn: SlotEntry<'_>, group: &str, view: &View) -> Option<Problem> {
             .with_group(group)
             .with_coordinator(coordinator)
             .with("owner", owner.unwrap_or(NO_BROKER))
-            .with_suffix(suffix_for(txn.id, group, view))
+            .with_suffix(suffix_for(&[txn.id], group, view))
     })
 }
 
-/// The lowest N for which the id `ID-N` has the group's coordinator. `None` if the id itself has it.
-pub(super) fn suffix_for(id: &str, group: &str, view: &View) -> Option<u32> {
+/// The lowest N for which each id `ID-N` has the group's coordinator. `None` if the ids themselves have it.
+pub(super) fn suffix_for(ids: &[&str], group: &str, view: &View) -> Option<u32> {
     let fits = |id: &str| view.transaction_owner(id).broker == view.coordinator(group);
-    (1..=SUFFIX_MAX).take_while(|_| !fits(id)).find(|number| fits(&format!("{id}-{number}")))
+    let mut numbers = (1..=SUFFIX_MAX).take_while(|_| !ids.iter().all(|id| fits(id)));
+    numbers.find(|number| ids.iter().all(|id| fits(&format!("{id}-{number}"))))
 }
 
 /// The groups that a move has separated from a transactional id. Only an earlier snapshot may show that they belong together.

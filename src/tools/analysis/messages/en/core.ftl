@@ -514,8 +514,8 @@ finding-transaction-group-elsewhere-advice =
 finding-staged-offsets-stranded = Group "{ $group }" has staged offsets of { $missing ->
     [id] producer { $producer }
    *[none] transactional id "{ $transaction }"
-} that no transaction will settle: { $items }. { $variant ->
-    [ahead] Its application restarts without them, and repeats or skips records.
+} that no transaction will settle: { $items }. kaas settles them only if one broker coordinates both. { $variant ->
+    [ahead] The application restarts without them, and repeats or skips records.
    *[behind] A later commit of that producer can store them over newer offsets.
 }
 finding-staged-offsets-stranded-advice = { step-stop-stranded } { step-save-file } { step-list-stranded } { step-replace-group } { step-same-coordinator } { plan-do-start-consumers } { step-check-result }
@@ -586,7 +586,7 @@ step-other-findings =
     .action = Then resolve the other findings of this kind.
     .note = The list of all findings has the steps for each.
 step-whole-copy = Take a complete snapshot, and analyze that.
-step-save-file = Save { $path } before you edit it.
+step-save-file = Save a copy of { $path }.
 step-start-broker =
     .either = Either move the groups to running brokers
     .or = Or bring { $broker } back
@@ -699,22 +699,23 @@ step-id-shorter = { $escapesFileNames ->
 }
 step-stop-stranded =
     .action = Stop the consumers of "{ $group }", and the producers that commit for it.
-    .note = If they were running in this snapshot, then analyze a new one and follow its steps.
+    .note = If they still ran when this snapshot was taken, analyze a new one and follow its steps.
 step-list-stranded =
-    .warning = The file does not say whether a staged offset was committed or aborted. Resuming from an aborted one skips records, and leaving out a committed one repeats them. Edit the list if the application's output shows otherwise.
     .action = { $which ->
-        [commit] List the offsets to resume from, with the staged ones where they are higher, because the last transaction has committed.
-       *[other] List the stored offsets, to resume from those.
+        [commit] List the offsets to resume from. The list has the staged ones, because the producer's last transaction has committed.
+       *[other] List the offsets to resume from. The list has only the stored ones, because the staged ones may have been aborted. Replace each ? with an offset.
     }
+    .note = Edit the list if the application's committed output ends elsewhere. A higher offset skips records, and a lower one repeats them.
 step-replace-group =
-    .warning = The deletion also removes the metadata text of the offsets. If the reset fails, run this command again before you start any consumer.
+    .warning = The next step also removes the metadata text of the offsets. If its reset fails, repeat it before you start any consumer.
     .action = Delete "{ $group }", which removes the staged offsets, and commit that list.
+    .note = This waits until the group has no members.
 step-same-coordinator =
     .action = { $suffix ->
         [none] Check that the producer's transactional.id has the same coordinator as "{ $group }".
-       *[other] Append -{ $suffix } to the producer's transactional.id, which gives it the same coordinator as "{ $group }".
+       *[other] Add the suffix "-{ $suffix }" to each transactional.id that is reported for "{ $group }". One broker then coordinates both.
     }
-    .note = kaas stores a transaction's offsets only if one broker coordinates both. A restart or a scaling can separate them again.
+    .note = A restart, a scaling or a removed pin can separate them again. A new id needs its own ACLs, and does not fence a producer that still has the old one.
 step-switch-id =
     .action = Commit the offsets of the processed records under the new id before you switch to it.
     .note = A new id has no offsets.
@@ -904,7 +905,7 @@ verdict-counts = { $alive } of { $brokers ->
 verdict-assignment = Assignment v{ $version }, written by { $broker } at { $time }.
 version-known = The brokers run kaas { $version }.
 version-later = The brokers run kaas { $tag }, which is later than any model. It is judged as { $version }.
-verdict-later-fields = Fields that no modelled release of kaas writes were not checked, and may hide a problem. Update kaas-orrery.
+verdict-later-fields = The files have fields that no modelled release of kaas writes, and those can hide a problem. Update kaas-orrery, or accept that with --kaas-version.
 version-contradicted = This is judged as kaas { $version }, as given with --kaas-version. That contradicts the image tag { $tag }.
 version-open = This depends on the release of kaas, so the problems of every release from { $oldest } to { $version } count. { $state ->
     [between] The brokers run one between those.
@@ -1083,7 +1084,7 @@ plan-reason-transactions = An open transaction can also lose its offsets when a 
 plan-separated = These groups can end up on another broker than their transactional id, so that kaas no longer stores the offsets of their transactions: { $items }.
 plan-answer-separated = A move can separate a group from its transactional id
 plan-reason-separated = Stopping the consumers does not prevent that. Analyze a new snapshot once they run again.
-plan-unseen-transactions = A move can separate a group from a transactional id that commits for it, and kaas then stores none of those offsets. A snapshot shows such a pair only during a transaction, so analyze a new one once the applications run again.
+plan-unseen-transactions = A move can separate a group from a transactional id that commits for it, and kaas then stores none of those offsets. Between transactions, a snapshot does not show which ids those are, so analyze a new one once the applications run again.
 upgrade-warning = If this upgrades kaas from 0.3.7, it hides the offsets of { $items }. Follow the steps of upgrade-hides-offsets in the analysis of a snapshot.
 plan-reason-stopped = A running consumer without new records looks the same, so step 1 still applies.
 plan-reason-outage = The step “{ $action }” leaves them without a running coordinator.

@@ -489,7 +489,7 @@ finding-transaction-group-elsewhere-advice =
 finding-staged-offsets-stranded = 消费者组 "{ $group }" 有{ $missing ->
     [id] 生产者 { $producer }{" "}
    *[none] 事务 id "{ $transaction }"{" "}
-}暂存的 Offset，没有事务会处理它们：{ $items }。{ $variant ->
+}暂存的 Offset，没有事务会处理它们：{ $items }。只有同一个 broker 协调两者时，kaas 才会处理它们。{ $variant ->
     [ahead] 其应用重启时不会用到它们，因而会重复或跳过记录。
    *[behind] 该生产者之后的提交可能用它们覆盖更新的 Offset。
 }
@@ -561,7 +561,7 @@ step-other-findings =
     .action = 然后处理其他同类诊断结果。
     .note = 全部诊断结果的列表中有各自的步骤。
 step-whole-copy = 获取完整的快照，再分析它。
-step-save-file = 编辑之前先保存 { $path }。
+step-save-file = 保存 { $path } 的副本。
 step-start-broker =
     .either = 可以把这些组迁到运行中的 broker
     .or = 或者恢复 { $broker }
@@ -674,22 +674,23 @@ step-id-shorter = { $escapesFileNames ->
 }
 step-stop-stranded =
     .action = 停止 "{ $group }" 的消费者，以及为它提交 Offset 的生产者。
-    .note = 如果它们在这份快照中仍在运行，请随后分析一份新快照，并按其步骤操作。
+    .note = 如果生成这份快照时它们仍在运行，请分析一份新快照，并按其步骤操作。
 step-list-stranded =
-    .warning = 文件没有说明暂存的 Offset 是已提交还是已中止。从已中止的位置继续会跳过记录，漏掉已提交的位置则会重复记录。如果应用的输出表明情况不同，请修改该列表。
     .action = { $which ->
-        [commit] 列出用于继续消费的 Offset。最后一个事务已提交，因此暂存的 Offset 更大时以它为准。
-       *[other] 列出已保存的 Offset，以便从这些位置继续。
+        [commit] 列出用于继续消费的 Offset。该生产者的最后一个事务已提交，因此列表包含暂存的 Offset。
+       *[other] 列出用于继续消费的 Offset。暂存的 Offset 可能已中止，因此列表只含已存储的 Offset。请把每个 ? 替换为 Offset。
     }
+    .note = 如果应用已提交的输出止于别处，请修改该列表。Offset 偏大会跳过记录，偏小则会重复记录。
 step-replace-group =
-    .warning = 删除也会去掉这些 Offset 的元数据文本。如果重置失败，请在启动任何消费者之前再次运行此命令。
-    .action = 删除 "{ $group }" 以去掉暂存的 Offset，然后提交该列表。
+    .warning = 下一步还会删除 Offset 的元数据文本。如果其中的重置失败，请在启动任何消费者之前重做该步。
+    .action = 删除 "{ $group }" 以清除暂存的 Offset，然后提交该列表。
+    .note = 此命令会等到该组没有成员为止。
 step-same-coordinator =
     .action = { $suffix ->
-        [none] 确认生产者的 transactional.id 与 "{ $group }" 有同一个协调器。
-       *[other] 在生产者的 transactional.id 末尾加上 -{ $suffix }，使它与 "{ $group }" 有同一个协调器。
+        [none] 检查生产者的 transactional.id 是否与 "{ $group }" 有相同的协调器。
+       *[other] 为报告中 "{ $group }" 的每个 transactional.id 加上后缀 "-{ $suffix }"。这样两者就由同一个 broker 协调。
     }
-    .note = 只有两者由同一个 broker 协调时，kaas 才会保存事务的 Offset。重启或扩缩容可能再次把它们分开。
+    .note = 重启、扩缩容或移除固定都可能再次把它们分开。新的 id 需要自己的 ACL，也不会隔离仍使用旧 id 的生产者。
 step-switch-id =
     .action = 切换之前，先用新 ID 提交已处理记录的 Offset。
     .note = 新 ID 没有 Offset。
@@ -855,7 +856,7 @@ verdict-counts = { $brokers } 个 broker 中 { $alive } 个存活；{ $groups } 
 verdict-assignment = 分配 v{ $version }，由 { $broker } 于 { $time } 写入。
 version-known = broker 运行的是 kaas { $version }。
 version-later = broker 运行的是 kaas { $tag }，比所有已建模的版本都新，按 { $version } 判断。
-verdict-later-fields = 未检查已建模的 kaas 版本都不会写入的字段，其中可能藏有问题。请更新 kaas-orrery。
+verdict-later-fields = 文件中有任何已建模的 kaas 版本都不会写入的字段，它们可能掩盖问题。请更新 kaas-orrery，或用 --kaas-version 接受这一点。
 version-contradicted = 按 --kaas-version 给出的 kaas { $version } 判断。这与镜像标签 { $tag } 不符。
 version-open = 这取决于 kaas 的版本，因此从 { $oldest } 到 { $version } 每个版本的问题都计算在内。{ $state ->
     [between] broker 运行的版本介于两者之间。
@@ -957,7 +958,7 @@ plan-reason-transactions = 协调器变更时，未结束的事务也可能丢�
 plan-separated = 以下消费者组最终可能与其事务 id 不在同一个 broker 上，kaas 因此不再保存其事务的 Offset：{ $items }。
 plan-answer-separated = 迁移可能把消费者组与其事务 id 分开
 plan-reason-separated = 停止消费者不能防止这种情况。请在它们重新运行后分析一份新快照。
-plan-unseen-transactions = 迁移可能把消费者组与为它提交的事务 id 分开，kaas 随后就不再保存这些 Offset。快照只在事务进行期间显示这种对应关系，因此请在应用重新运行后分析一份新快照。
+plan-unseen-transactions = 迁移可能把消费者组与为它提交的事务 id 分开，kaas 随后就不再保存这些 Offset。在两次事务之间，快照不显示是哪些 id，因此请在应用重新运行后分析一份新快照。
 upgrade-warning = 如果这是从 kaas 0.3.7 升级，{ $items } 的 Offset 将不可见。请按快照分析中 upgrade-hides-offsets 的步骤操作。
 plan-reason-stopped = 仍在运行但没有新记录的消费者看起来也是如此，因此第 1 步依然适用。
 plan-reason-outage = “{ $action }”之后，它们没有运行中的协调器。

@@ -36,9 +36,7 @@ pub(super) fn assess(
     }
     unchecked.extend(Unchecked::healthz(extras));
     let is_later = volume.version.unmodelled().is_some();
-    if is_later && has_unknown_fields(volume, findings) {
-        unchecked.push(Unchecked::LaterFields);
-    }
+    unchecked.extend(Unchecked::later_fields(volume));
 
     let (missing, removed) = view.map(|view| unlisted(volume, view, extras)).unwrap_or_default();
     let states = [&*findings.states, &findings.exempt_states].concat();
@@ -100,13 +98,6 @@ pub(super) fn assess(
         unchecked,
         unseen: Vec::from_iter(held_pods),
     }
-}
-
-fn has_unknown_fields(volume: &Volume, findings: &FindingList) -> bool {
-    let kinds = [registry::ASSIGNMENT_UNKNOWN_FIELD, registry::OFFSETS_UNKNOWN_FIELD];
-    let slots = volume.slots.iter().filter_map(|file| file.content.loaded());
-    findings.built.iter().any(|one| kinds.contains(&one.kind))
-        || slots.flat_map(|slot| slot.entries.values()).any(|one| one.has_unknown_field)
 }
 
 /// What the checks for frozen brokers and overdue transactions lack.
