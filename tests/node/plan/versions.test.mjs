@@ -84,3 +84,9 @@ test("a plan and guard name the groups whose offsets an upgrade would hide", () 
   assert.match(guarded(files, OLD, "true"), HIDES);
   assert.doesNotMatch(guarded(files, OLD, "kubectl", "delete", "pod", "prod-kaas-1"), HIDES);
 });
+
+test("a plan that is held still says why its moves are a risk", () => {
+  const { answer } = plan(volume({ tags: NEW, dead: ["kaas-1"], stored }), { restart: "all" });
+  assert.match(answer.conclusion, /^Hold/);
+  assert.match(answer.limits.join(), /stale cache/);
+});

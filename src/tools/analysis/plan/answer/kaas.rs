@@ -100,6 +100,11 @@ impl<'a> PlanInputs<'a> {
                 .notes
                 .push(version.select(Behaviour::LoadsOnUse, keys::PLAN_OFFSETS_CAN_BE_LOST));
         }
+        // Such a release keeps the offsets in most moves, so the risk needs its reason even if a hold is the conclusion.
+        if !assessment.is_go() && !facts.exposed.is_empty() && version.surely(Behaviour::LoadsOnUse)
+        {
+            answer.limits.extend(facts.risk.clone());
+        }
         if plan.bill.recovery_seconds > 0 {
             let list =
                 if assessment.can_proceed() { &mut answer.limits } else { &mut answer.notes };
