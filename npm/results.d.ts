@@ -23,7 +23,7 @@ tone: Tone,
 urgency: string | null,
 /** The command's first line, without the urgency and the name of its input. */
 conclusion: string,
-/** The command's second line, which has the action of step 1 if the steps begin with a repair. */
+/** The action of step 1 and its condition, if the steps begin with a repair. */
 firstAction: string | null,
 reason: string | null,
 /** The release of kaas that was simulated. Null if none was. */
@@ -1355,7 +1355,7 @@ order: PlanOrder | null,
 answer: Answer,
 /** Whether the plan may begin at once, and is within its limits. */
 gate: Gate,
-/** `unknown` is not a go, and a `go` can have a condition, so test `gate`. */
+/** The result of the gate in the words of a restart. */
 verdict: PlanVerdict,
 /** Present with the option `ignore`. */
 ignored?: Array<Ignored>,
@@ -1608,7 +1608,7 @@ steps: Array<KafkaPlanStep>,
 answer: Answer,
 /** Whether the plan may begin at once, and is within its limits. */
 gate: Gate,
-/** `unknown` is not a go, and a `go` can have a condition, so test `gate`. */
+/** The result of the gate in the words of a restart. */
 verdict: PlanVerdict,
 /** Present with the option `ignore`. */
 ignored?: Array<Ignored>,
@@ -1902,11 +1902,11 @@ exhaustive: boolean,
 text: string,
 };
 
-/** What a plan decides. */
+/** What a plan decides. Both are null for a plan without a restart. */
 export type PlanVerdict = {
-/** Whether to go ahead. Null for a plan without a restart. */
+/** Whether to go ahead, also if no condition was given. */
 decision: PlanDecision | null,
-/** The first line of the answer. Null for a plan without a restart. */
+/** The first line of the answer, in English. */
 decisionText: string | null,
 };
 
@@ -2162,9 +2162,9 @@ export type SnapshotStatus = "errors" | "warnings" | "incomplete" | "degraded" |
 
 /** The overall state of a snapshot. */
 export type SnapshotVerdict = {
-/** The result as a keyword. */
+/** The result of `requireHealthy`, with its cause. */
 status: SnapshotStatus,
-/** The result in one line: the worst problem, if there is an error or warning. */
+/** The conclusion of the answer. */
 headline: string,
 /** What this snapshot does not allow to be judged. */
 unchecked: Array<string>,

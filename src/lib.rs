@@ -44,13 +44,13 @@ pub use orrery_model::protocol::version::Version;
 pub use orrery_model::sim::{History, Simulation};
 #[cfg(feature = "tools")]
 pub use {
+    orrery_analysis::assessment::{Conditions as AnalyzeConditions, Status},
     orrery_analysis::ignore::Ignore,
     orrery_analysis::judge::Gate,
     orrery_analysis::plan::{Limit, Metric, PlanOptions as PlanAssumptions},
     orrery_analysis::problem::Finding,
     orrery_analysis::registry::Severity,
     orrery_analysis::tables::{Trend, TrendConditions as DiffConditions},
-    orrery_analysis::verdict::{Conditions as AnalyzeConditions, Status},
     orrery_diagnose::Inputs as DiagnosisInputs,
     orrery_diagnose::incident::Cause,
     orrery_input::volume::File,

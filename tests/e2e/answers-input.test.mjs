@@ -5,7 +5,7 @@ import { basename, dirname, join } from "node:path";
 import { test } from "node:test";
 
 import { answerLines, assertSameAnswer, checkEach, command, samples } from "./support/answers.mjs";
-import { openFile, openPage } from "./support/page.mjs";
+import { button, choose, clipboard, downloaded, openFile, openPage, showView } from "./support/page.mjs";
 
 const VOLUMES = /^(tests\/(snapshots|cases\/(kaas-runs|gates))|web\/examples)\/.*\.tar(\.gz)?$/;
 const TABLES = /^tests\/cases\/kafka-tables\/(healthy|(catching-up|damaged|faults)\/.*\.(txt|csv))$/;
@@ -22,6 +22,15 @@ const filesOf = (path) =>
 const commandOn = (files, name, ...flags) =>
   command([name, ...files.map((path) => basename(path)), ...flags, "--all"], dirname(files[0]));
 
+async function assertMarkdown(page, files, name, ...flags) {
+  await button(page, "Copy as Markdown").click();
+  const { stdout } = command(
+    [name, ...files.map((path) => basename(path)), ...flags, "--format=md"],
+    dirname(files[0]),
+  );
+  assert.equal((await clipboard(page)).trimEnd(), stdout.trimEnd());
+}
+
 async function assertPlan(page, files) {
   const { status, stdout } = commandOn(files, "plan", "--restart", "all", "--fail-on=none");
   // Without a valid assignment or the description of the topic, there is no plan.
@@ -29,6 +38,7 @@ async function assertPlan(page, files) {
   await page.locator("header a[href*='view=plan']").click();
   await page.locator(".plan div[aria-busy=false]").waitFor();
   assertSameAnswer(await answerLines(page, ".plan .report-answer"), stdout);
+  await assertMarkdown(page, files, "plan", "--restart", "all");
   return 1;
 }
 
@@ -42,6 +52,8 @@ for (const [name, pattern, least, leastPlans] of [
     await checkEach(samples(pattern, least), async (path) => {
       const files = filesOf(path);
       const { stdout, stderr } = commandOn(files, "analyze");
+      // In Diagnose, tables would join those on screen.
+      await showView(page, "Cluster");
       await openFile(page, files);
       // One archive has only the partitions of a cluster whose state is on another volume.
       if (stdout === "") {
@@ -52,6 +64,9 @@ for (const [name, pattern, least, leastPlans] of [
           .waitFor();
       }
       assertSameAnswer(await answerLines(page, ".diagnose .report-answer > .answer"), stdout);
+      await assertMarkdown(page, files, "analyze");
+      const { text } = await downloaded(page, () => choose(page, "Export findings", "JSON"));
+      assert.deepEqual(JSON.parse(text), JSON.parse(commandOn(files, "analyze", "--format=json").stdout));
       plans += await assertPlan(page, files);
     });
     assert.ok(plans >= leastPlans, `${plans} plans`);

@@ -75,7 +75,7 @@ test("a copy is added to an open one, and its loss is accepted, reopened and cop
   await page.getByText("Or accept a known problem").click();
   await button(page, "Accept for these snapshots").press("Enter");
   await concludes(page, "apart from what is ignored");
-  assert.doesNotMatch(await page.getByRole("main").innerText(), /--now|matched nothing/);
+  assert.doesNotMatch(await page.getByRole("main").innerText(), /matched nothing/);
   await page.getByText("Offsets that stayed or advanced: 16").waitFor();
   assert.equal(await page.evaluate(() => localStorage.getItem("orrery.ignore")), "group=elsewhere\n");
   await page.locator("button:focus", { hasText: "Undo accepting" }).press("Enter");
@@ -83,10 +83,7 @@ test("a copy is added to an open one, and its loss is accepted, reopened and cop
 
   await button(page, "Copy as Markdown").click();
   await page.getByText("Copied to the clipboard").waitFor();
-  assert.match(
-    await clipboard(page),
-    /^## Stop the rollout\. Failed: .*restore\.sh.*\| billing \| orders-2 \| 3 \| none/s,
-  );
+  assert.match(await clipboard(page), /^# Failed: .*restore\.sh.*\| billing \| orders \| 2 \| 3 \| /s);
   await page.getByRole("button", { name: "and the ignore list" }).click();
   await button(page, "Ignore list").click();
   await page.getByLabel("One entry per line").fill("group=billing\ngroup=search,code=offsets-at-risk");
@@ -101,7 +98,6 @@ test("tables without times ask for their interval, and two parts of one set are 
   const page = await openPage(t);
   await openFile(page, [file("a.txt", table(905)), file("b.txt", table(5) + table(5, "gone"))]);
   await concludes(page, "Cannot tell");
-  assert.doesNotMatch(await page.getByRole("main").innerText(), /--interval/);
   for (const [typed, result] of [
     ["soon", "This value was not used"],
     ["2m", 'group "g" no longer keeps up'],

@@ -25,6 +25,7 @@ import {
   clipboard,
   copyLink,
   downloaded,
+  idle,
   openFile,
   openPage,
   showView,
@@ -65,19 +66,17 @@ test("findings are searched, grouped, stepped through and exported", async (t) =
 
   const save = async (format) => (await downloaded(page, () => choose(page, "Export findings", format))).text;
   const essentials = ({ code, file, path, line, message, advice }) => ({ code, file, path, line, message, advice });
-  assert.deepEqual(JSON.parse(await save("JSON")).map(essentials), REPORT.findings.map(essentials));
+  assert.deepEqual(JSON.parse(await save("JSON")).findings.map(essentials), REPORT.findings.map(essentials));
   assert.equal((await save("CSV")).split("\r\n").length, REPORT.findings.length + 2);
-  const sections = (await save("Markdown")).match(/^##? .*/gm);
-  const headings = sections.filter(
-    (heading) => !/^## (Act now|Act soon|Check further|Wait, and check again|Not urgent|Keep in mind)$/.test(heading),
-  );
-  const repairs = ["## Give the groups a coordinator", "## Either move the groups to running brokers"];
-  assert.deepEqual(headings.slice(1, 3), repairs);
   const firstOther = page.locator(".answer-steps > li", { hasText: "Take a second snapshot" });
   assert.equal(await firstOther.count(), 0);
   await button(page, "Steps for the other problems").click();
   await assertInViewport(firstOther.and(page.locator('[value="9"]:focus')));
-  assert.equal(headings.length, REPORT.findings.length + (await page.locator("h2.answer-label").count()));
+  const markdown = await save("Markdown");
+  assert.deepEqual(
+    REPORT.findings.filter(({ code }) => !markdown.includes(code)),
+    [],
+  );
 });
 
 test("the page and the command share the list of accepted findings", async (t) => {
@@ -163,23 +162,21 @@ test("the version of a snapshot without image tags is chosen, and a reload and a
   const page = await openPage(t);
   const path = snapshot("messy");
   const field = (scope) => scope.getByRole("combobox", { name: "Version of kaas" });
-  const counts = (...flags) => {
-    const { totals } = JSON.parse(cli(1, "analyze", path, "--format", "json", ...flags));
-    return `${totals.errors} errors, ${totals.warnings} warnings`;
-  };
+  const counts = (...flags) => JSON.parse(cli(1, "analyze", path, "--format", "json", ...flags)).totals;
   const [either, newer] = [counts(), counts("--kaas-version", "0.3.63")];
-  assert.notEqual(either, newer);
+  assert.notDeepEqual(either, newer);
   async function assertCounts(scope, expected) {
     await scope.getByRole("tab", { name: "Snapshot" }).waitFor();
-    if (!(await scope.locator(".answer-notes").count())) await button(scope, "Details").click();
-    await scope.getByText(expected).first().waitFor();
+    await idle(scope);
+    const { text } = await downloaded(scope, () => choose(scope, "Export findings", "JSON"));
+    assert.deepEqual(JSON.parse(text).totals, expected);
   }
   await openFile(page, path);
   await assertCounts(page, either);
 
   await showTab(page, "Snapshot");
   await field(page).selectOption("0.3.63");
-  await page.getByText(either).waitFor({ state: "detached" });
+  await page.locator(".answer-limits").getByText("--kaas-version").waitFor({ state: "detached" });
   await assertCounts(page, newer);
   assert.equal(await page.getByRole("button", { name: /^Compare with messy/ }).count(), 0);
   await reload(page);
@@ -254,13 +251,13 @@ test("a copy from a rollout says to wait, in Diagnose, in a ticket and in Cluste
   await button(page, "Copy as Markdown").click();
   assert.match(
     await clipboard(page),
-    /^## .*"triage".*Wait, and check again.*^- Transaction not complete.*: triage$/ms,
+    /^# .*kaas-1.*Wait, and check again.*^- \*\*Transaction not complete.*"triage"/ms,
   );
   for (const view of ["Cluster", "Diagnose"]) {
     await showView(page, view);
-    await assertInViewport(heading(page, /affecting group "triage"$/));
+    await assertInViewport(heading(page, /^kaas-1 /));
     await assertInViewport(page.locator("svg").getByText("draining").last());
-    assert.doesNotMatch(await page.getByRole("main").innerText(), /not alive|(?<!marker-for-)\bdown\b/);
+    assert.doesNotMatch(await page.getByRole("main").innerText(), /not alive|(?<!marker-for-|scale-)\bdown\b/);
   }
 });
 

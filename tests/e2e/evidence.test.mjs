@@ -65,13 +65,13 @@ test("a second pasted table completes the first, or says that it replaces it", a
   await paste("kafka-tables/faults/offline.txt");
   await paste("gates/members-gone-2.txt");
   await page
-    .getByText(/The pasted table was added/)
+    .getByText(/table was added/)
     .first()
     .waitFor();
   assert.match(await answer(page), /offsets-partition-offline/);
   await paste("gates/members-gone-1.txt");
   await page
-    .getByText(/The pasted table has replaced/)
+    .getByText(/has replaced/)
     .first()
     .waitFor();
 });

@@ -14,10 +14,13 @@ for (let seed = 1; seed <= 6; seed++) {
     const harms = page.locator(".report-answer .answer-harms > li");
     await harms.first().waitFor();
     const texts = await harms.allInnerTexts();
-    for (const { label, name } of faults) {
-      const isNamed = (text) => text.startsWith(label) && text.includes(name);
-      assert.ok(texts.some(isNamed), `${label} ${name}\n${texts.join("\n")}`);
-    }
+    const unlisted = faults.filter(
+      ({ label, name }) => !texts.some((text) => text.startsWith(label) && text.includes(name)),
+    );
+    // The worst one stands below the conclusion.
+    assert.ok(unlisted.length <= 1, texts.join("\n"));
+    for (const { name } of unlisted)
+      assert.ok((await page.locator(".report-answer .answer-reason").innerText()).includes(name), name);
     if (seed <= 2) await assertAccessible(page);
   });
 }

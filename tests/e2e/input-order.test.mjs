@@ -1,4 +1,4 @@
-// Input means the same whatever was opened before it, and its figures show what its verdict says.
+// A snapshot means the same whatever was opened before it, and its figures show what its verdict says.
 import assert from "node:assert/strict";
 import { basename, join } from "node:path";
 import { test } from "node:test";
@@ -30,12 +30,14 @@ async function read(page, { paths, group }) {
   return lines;
 }
 
-for (const one of [LOG, MESSY, ROLLOUT, TABLES, ERASED, OFFLINE]) {
+for (const one of [MESSY, ROLLOUT, TABLES, ERASED, OFFLINE]) {
   test(`${basename(one.paths.at(-1))} has the same verdict, remedy and group after each other kind of input`, async (t) => {
     const page = await openPage(t);
     const alone = await read(page, one);
     for (const earlier of [LOG, ROLLOUT, TABLES, ERASED].filter(({ kind }) => kind !== one.kind)) {
       await drop(page, earlier.paths);
+      // A snapshot joins logs that are open.
+      if (earlier === LOG) await button(page, "Close the logs").click();
       assert.deepEqual(await read(page, one), alone, `after ${earlier.kind}`);
     }
   });

@@ -47,7 +47,7 @@ test("pasted Kafka tables lead from a finding to its group, and survive a reload
   await reload(page);
   for (const restored of [page, await openPage(t, { url: link })]) {
     await assertInViewport(
-      restored.locator(".answer-harms").getByText("fewer in-sync replicas than min.insync.replicas=2"),
+      restored.locator(".answer-reason").getByText("fewer in-sync replicas than min.insync.replicas=2"),
     );
     await button(restored, "Details").click();
     await assertInViewport(restored.getByText("Apache Kafka, 12 groups"));
@@ -80,9 +80,7 @@ test("a folder of Kafka tables is listed, simulated and planned", async (t) => {
 test("a pasted group is drawn with its own lag, and a bad row is named", async (t) => {
   const page = await openPage(t);
   await pasteOnPage(page, `{code}\n${text("../pasted/id-touches-host/table.txt")}cam1  3  199\n{code}`);
-  await assertInViewport(
-    heading(page, 'Group "(unnamed)" has a lag of at least 38,783,236 records, and the input is incomplete'),
-  );
+  await assertInViewport(page.locator(".answer-harms").getByText(/"\(unnamed\)".*\[lag\]/));
   await assertReachable(page.getByText("line 8: This line does not match"));
   await page.getByRole("img", { name: /^cam1\/1: reporting1.*, lag 12,832,416$/i }).waitFor();
   await page.getByRole("img", { name: /^reporting3.*2 partitions, lag 13,126,587$/ }).waitFor();

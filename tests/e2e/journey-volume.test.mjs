@@ -28,7 +28,7 @@ test("drop a volume, see the worst finding, go to its group, plan a restart and 
   const page = await openPage(t);
   await drop(page, volume);
   await assertInViewport(heading(page, answer.conclusion));
-  await assertInViewport(page.locator(".answer-reason").getByText('"roaster-ctl" is pinned'));
+  await assertInViewport(page.locator(".answer-reason").getByText(/"roaster-ctl".* pinned to kaas-3/));
   await assertInViewport(page.locator(".answer-harms li", { hasText: "Offsets cannot be loaded" }));
   await assertInViewport(button(page, "roaster-ctl, no coordinator"));
   // The steps follow the sample's long list of harms.

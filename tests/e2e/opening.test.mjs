@@ -60,7 +60,7 @@ for (const [name, url] of [
 
     writeFileSync(archive, readFileSync(archive).subarray(0, -500));
     await drop(page, archive);
-    await heading(page, /^Incomplete snapshot/).waitFor();
+    await heading(page, /some checks could not run$/).waitFor();
     await drop(page, join(folder, "__cluster/__consumer_offsets/eta-model.json"));
     await page.getByRole("tab", { name: "Groups" }).click();
     await page.getByRole("row", { name: "eta-model" }).waitFor();
@@ -77,7 +77,10 @@ for (const [name, url] of [
       .waitFor();
     await pasteOnPage(page, assignment);
     await pasteOnPage(page, "see you at five");
-    await page.getByRole("alert").getByText("see you at five").waitFor();
+    await page
+      .getByRole("alert")
+      .getByText(/^Pasted text .* logs/)
+      .waitFor();
     await titled(page, "Volume snapshot");
     assert.doesNotMatch((await page.locator(".command").allTextContents()).join(), /Pasted text|Volume snapshot/);
     await pasteOnPage(page, JSON.stringify(SCENARIO));

@@ -80,7 +80,7 @@ test("the page and its command agree on messy, also after edits, a reload and in
   const page = await openPlan(t, snapshot("messy"));
   await assertMatchesCommand(page, "plan messy.tar --restart all");
   await assertReachable(heading(page));
-  await heading(page, 'No-go: 9 groups with damaged files can lose offsets: "bom"').waitFor();
+  await heading(page, "No-go: 9 groups with damaged files").waitFor();
   assert.match(
     (await page.locator(".answer-steps").allInnerTexts()).join("\n"),
     /producer_ids\/kaas-0\.json, producer_ids\/kaas-2\.json.*plan again/s,
@@ -152,7 +152,7 @@ test("a plan fits a phone", async (t) => {
   const page = await openPlan(t, failover(), { context: { viewport: { width: 390, height: 844 } } });
   const assertFits = async () =>
     assert.ok(await page.getByRole("main").evaluate((main) => main.scrollWidth <= innerWidth));
-  await heading(page, "Hold the restart").waitFor();
+  await heading(page, "Hold: ").waitFor();
   await assertFits();
   await assertAccessible(page);
 });
@@ -207,8 +207,8 @@ test("Share exports the plan that is shown", async (t) => {
   const { moves } = JSON.parse(cli(1, ["plan", snapshot("messy"), "--restart=kaas-1", "--format=json"]).stdout);
   assert.equal((await sharedMoves(page)).match(/^"?\d"?,"?kaas-1 (stops|starts)/gm).length, moves);
   const markdown = await sharedMarkdown(page);
-  assert.ok(markdown.startsWith(`## ${await heading(page).textContent()}\n`));
-  assert.match(markdown, new RegExp(`\\| kaas-1 stops .*\\| Total \\| ${moves} .*--restart kaas-1`, "s"));
+  assert.ok(markdown.startsWith(`# ${await heading(page).textContent()} (messy.tar)\n`));
+  assert.match(markdown, new RegExp(`\\| Coordinator moves \\| ${moves} .*\\| kaas-1 stops `, "s"));
   await button(page, "Copy as Markdown").click();
   await button(page, "Dismiss").click();
   assert.equal(await clipboard(page), markdown.replace(/\n\[Open in .*\n$/, ""));

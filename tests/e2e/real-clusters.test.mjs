@@ -29,7 +29,7 @@ async function simulate(page, action) {
 }
 
 for (const [path, action, plan] of [
-  [sample("kaas-runs/broker-killed/snapshots/2-kaas-1-dead.tar.gz"), "Start kaas-1", /Hold the restart/],
+  [sample("kaas-runs/broker-killed/snapshots/2-kaas-1-dead.tar.gz"), "Start kaas-1", /Hold: /],
   [HEALTHY, "Kill kaas-1", /kaas-orrery guard/],
   [sample("copies/kafka"), "Kill broker-1", /kaas-orrery guard/],
 ]) {

@@ -103,6 +103,6 @@ test("a damaged manifest is not shared, and the snapshot stays incomplete", asyn
   await drop(page, path);
   await page.locator(".diagnose").waitFor();
   const verdict = await conclusion(page);
-  assert.match(verdict, /Incomplete snapshot/);
+  assert.match(verdict, /input is incomplete/);
   for (const reader of await readers(t, page)) assert.equal(await conclusion(reader), verdict);
 });

@@ -111,16 +111,16 @@ fn nothing_is_compared_with_a_key() {
 #[test]
 fn the_modules_of_an_answer_import_none_of_their_users() {
     for (module, users) in [
-        ("remedy", "ignore|detectors|plan|difference|guard|tables|volume|verdict"),
-        ("ignore", "detectors|judge|plan|difference|guard|tables|volume|verdict"),
+        ("remedy", "ignore|detectors|plan|difference|guard|tables|volume|assessment|compose"),
+        ("ignore", "detectors|judge|plan|difference|guard|tables|volume|assessment|compose"),
         (
             "registry",
-            "evidence|problem|detectors|judge|plan|difference|guard|tables|volume|verdict",
+            "evidence|problem|detectors|judge|plan|difference|guard|tables|volume|assessment|compose",
         ),
-        ("evidence", "problem|detectors|judge|plan|difference|guard|verdict"),
-        ("problem", "detectors|judge|plan|difference|guard|verdict"),
-        ("detectors", "judge|plan|difference|guard|verdict"),
-        ("judge", "detectors|plan|difference|guard|tables|volume|verdict"),
+        ("evidence", "problem|detectors|judge|plan|difference|guard|assessment|compose"),
+        ("problem", "detectors|judge|plan|difference|guard|assessment|compose"),
+        ("detectors", "judge|plan|difference|guard|assessment|compose"),
+        ("judge", "detectors|plan|difference|guard|tables|volume|assessment|compose"),
         ("redact", "plan|difference"),
         ("plan", "difference"),
     ] {

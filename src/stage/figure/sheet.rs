@@ -68,10 +68,10 @@ impl Sheet {
         };
         let mut sheet = Self::new(&text(&answer.conclusion), width, palette);
         let urgency = answer.urgency.map(|urgency| urgency.describe().1);
-        for line in urgency.iter().chain(answer.unlisted_reason()) {
+        for line in urgency.iter().chain(&answer.cause()) {
             sheet.note(&text(line));
         }
-        for harm in answer.listed_harms().into_iter().flat_map(|(_, harms)| harms) {
+        for harm in answer.other_harms().into_iter().flat_map(|(_, harms)| harms) {
             let facts = Vec::from_iter(harm.facts.iter().map(text)).join(" ");
             sheet.warning(&format!("{}: {facts}", text(&harm.label)));
         }

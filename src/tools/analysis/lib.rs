@@ -3,7 +3,9 @@
 //! It does not read logs or keep a document, and draws nothing.
 #![cfg_attr(not(test), deny(clippy::disallowed_fields))]
 
+pub mod assessment;
 pub mod assignors;
+pub mod compose;
 pub mod detectors;
 pub mod difference;
 pub mod evidence;
@@ -17,7 +19,6 @@ pub mod redact;
 pub mod registry;
 pub mod remedy;
 pub mod tables;
-pub mod verdict;
 pub mod volume;
 pub mod wording;
 

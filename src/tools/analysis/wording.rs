@@ -1,8 +1,10 @@
 //! Building blocks for the sentences about real clusters.
 
+use orrery_model::base::cast::u32_of;
 use orrery_model::base::duration;
 use orrery_model::base::json::quoted;
-use orrery_model::base::messages::Message;
+use orrery_model::base::messages::{Key, Message};
+use orrery_model::base::names::first_few;
 
 /// An age, rounded down. It has no minutes, because it stands beside timeouts in seconds.
 pub(crate) fn age(ms: u64) -> Vec<Message> {
@@ -23,7 +25,7 @@ pub fn utc_time(unix_ms: i64) -> Option<String> {
 
 /// Joins the first few items with commas.
 pub(crate) fn listed<T: ToString>(items: impl IntoIterator<Item = T>) -> String {
-    orrery_model::base::names::first_few(items, ITEMS_SHOWN)
+    first_few(items, ITEMS_SHOWN)
 }
 
 /// Lists the first few partitions as Kafka names them: `topic-0`.
@@ -40,6 +42,15 @@ const ITEMS_SHOWN: usize = 8;
 pub(crate) fn listed_groups(ids: impl IntoIterator<Item = impl AsRef<str>>) -> Option<String> {
     let list = listed(ids.into_iter().map(|id| quoted(id.as_ref())));
     (!list.is_empty()).then_some(list)
+}
+
+/// A sentence that also counts its names has this many of them.
+pub(crate) const NAMES_MAX: usize = 3;
+
+/// A message with the number of these groups and the first of them, unless there is none.
+pub(crate) fn listing(key: Key, ids: &[impl AsRef<str>]) -> Option<Message> {
+    let items = first_few(ids.iter().map(|id| quoted(id.as_ref())), NAMES_MAX);
+    Message::new(key).with("count", u32_of(ids.len())).naming("items", items)
 }
 
 pub(crate) fn unreachable_broker((id, address): (&u32, &String)) -> Message {

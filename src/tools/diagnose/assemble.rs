@@ -14,7 +14,6 @@ use orrery_model::protocol::api::offsets_topic::{OFFSETS_PARTITIONS, partition_f
 use super::activity::{Activity, has_recovered};
 use super::finding::{Finding, SKEW_MS};
 use super::group::{Cluster, Group};
-use super::headline::Headline;
 use super::names::Names;
 use super::note::Note;
 use super::remark_kind::{RemarkKind, Unexplained};
@@ -24,9 +23,10 @@ use super::{
     Confidence, DiagnosedCause, Diagnosis, FileSummary, Inputs, Investigation, Options, Role,
     Status, TimelineEntry, facts, remarks, rules, timer,
 };
-use crate::answer::SnapshotAnswers;
 use crate::incident::{Cause, about};
 use crate::investigation::FailedRecord;
+use crate::keys;
+use crate::verdict::Doubt;
 
 const LINES_MAX: usize = 8;
 /// Further causes are drawn from the timeline.
@@ -48,6 +48,10 @@ pub(super) fn investigate(inputs: &Inputs, options: Options, is_drawn: bool) -> 
     let mut notes = snapshots.notes(names);
     let findings = ranked(&groups);
     let causes = causes(&findings, &cluster, &snapshots, names);
+    // The first cause is the one that an answer begins with.
+    let mut both = Vec::from_iter(findings.into_iter().zip(causes));
+    both.order_by_key(|(_, found)| found.urgency());
+    let (findings, causes): (Vec<_>, Vec<_>) = both.into_iter().unzip();
     let mut remarks = remarks::of_groups(groups.values(), Role::Unexplained, names);
     let unknown = inputs.store.unknown_lines();
     remarks.extend(remarks::of_tallies(unknown, RemarkKind::Unknown, names));
@@ -58,14 +62,15 @@ pub(super) fn investigate(inputs: &Inputs, options: Options, is_drawn: bool) -> 
         client: clients.next().filter(|first| clients.all(|other| other == *first)),
         longest_wait_ms: groups.values().fold(0, |ms, group| ms.max(group.longest_wait_ms)),
         status: Status::Unrecognized,
-        headline: Headline::Unrecognized,
+        summary: keys::HEADLINE_UNRECOGNIZED.into(),
+        doubt: None,
         causes,
         activities: Vec::new(),
         remarks,
         doubts: Vec::new(),
         seen: Costs::default(),
         target: snapshots.target(names),
-        volumes: SnapshotAnswers::new(snapshots.answers(names), names.redacts),
+        snapshots: snapshots.situations(names),
         groups: groups.keys().filter_map(|id| names.optional(Field::Group, *id)).collect(),
         files: (0..)
             .zip(&inputs.files)
@@ -96,7 +101,7 @@ pub(super) fn investigate(inputs: &Inputs, options: Options, is_drawn: bool) -> 
     investigation.conclude(&inputs.store, &entries, &snapshots, names);
 
     // Lines that are normal if they stop may be all that the user has given.
-    if matches!(investigation.headline, Headline::TooLittle) {
+    if investigation.doubt == Some(Doubt::TooLittle) {
         let passing = remarks::of_tallies(inputs.store.passing_lines(), RemarkKind::Passing, names);
         investigation.remarks.extend(passing);
     }

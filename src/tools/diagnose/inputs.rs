@@ -169,6 +169,12 @@ impl Inputs {
         assemble::investigate(self, Options::default(), true)
     }
 
+    /// The number of files that have ended. They come first in a report that has further ones.
+    #[must_use]
+    pub fn file_count(&self) -> usize {
+        self.files.len()
+    }
+
     fn next_index(&self) -> u32 {
         u32_of(self.files.len())
     }

@@ -2,22 +2,21 @@
 //!
 //! Every name and line in them has passed through `Names`, so it is already masked or redacted.
 
+use crate::verdict::Doubt;
 use std::borrow::Cow;
 
-use orrery_analysis::problem::{Problem, Standing};
 use orrery_measure::answer::{Command, Costs, Target};
 use orrery_model::base::cast::u64_of;
-use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Message;
 use orrery_scenario::Flavor;
 
 use crate::activity::{Activity, Timer};
-use crate::answer::SnapshotAnswers;
-use crate::headline::Headline;
+
 use crate::incident::{Advice, Case, Cause, ClientLibrary, Reproduction};
 use crate::note::Note;
 use crate::remark_kind::{RemarkKind, Unexplained};
 use crate::{Diagnosis, FileKind, FileSummary, Remark, Role, Status, TimelineEntry, keys};
+use orrery_analysis::compose::Situation;
 
 /// Each replay runs two simulations.
 const REPLAYS_MAX: usize = 20;
@@ -25,7 +24,10 @@ const REPLAYS_MAX: usize = 20;
 /// What the inputs show.
 pub struct Investigation {
     pub status: Status,
-    pub(crate) headline: Headline,
+    /// The conclusion if there is no cause and no other problem.
+    pub(crate) summary: Message,
+    /// Why that is not "healthy". `None` if there is a cause, too.
+    pub(crate) doubt: Option<Doubt>,
     /// The most important cause is the first.
     pub causes: Vec<DiagnosedCause>,
     pub(crate) activities: Vec<Activity>,
@@ -41,7 +43,8 @@ pub struct Investigation {
     /// The library of the consumers, if the lines show only one.
     pub(crate) client: Option<ClientLibrary>,
     pub(crate) target: Target,
-    pub(crate) volumes: SnapshotAnswers,
+    /// What the snapshots show. What one alone shows has the index of its file.
+    pub(crate) snapshots: Vec<(Option<u32>, Situation)>,
     pub files: Vec<FileSummary>,
     pub timeline: Vec<TimelineEntry>,
 }
@@ -60,12 +63,6 @@ impl Investigation {
     pub(crate) fn remarks_in(&self, role: Role) -> impl Iterator<Item = &Remark> {
         let remarks = self.remarks.iter();
         remarks.filter_map(move |(kind, remark)| (kind.role() == role).then_some(remark))
-    }
-
-    /// The number of groups that have a cause.
-    pub(crate) fn affected_groups(&self) -> u64 {
-        let groups = self.causes.iter().map(|found| &found.diagnosis.group_id);
-        u64_of(groups.into_set().len())
     }
 
     /// The files that were read whole and have nothing known.
@@ -132,11 +129,6 @@ impl DiagnosedCause {
     #[must_use]
     pub fn client_name(&self) -> Option<&'static str> {
         Some(self.diagnosis.facts.client?.client().name)
-    }
-
-    /// What the judge gets of it.
-    pub(crate) fn problem(&self) -> Problem {
-        Problem::of(self.diagnosis.cause.kind(), Standing::Known, self.diagnosis.summary.clone())
     }
 
     /// Its title, and what its remedies achieve.

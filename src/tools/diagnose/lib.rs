@@ -22,7 +22,7 @@ mod assemble;
 mod facts;
 mod finding;
 mod group;
-mod headline;
+
 pub mod incident;
 mod inputs;
 mod investigation;

@@ -35,7 +35,7 @@ pub(crate) enum Note {
     SnapshotTrouble,
     Volume { file: String, verdict: Message },
     UnreadTable { at: Source, reason: Message },
-    TableLag,
+
     UncheckedInTables(Message),
 }
 
@@ -97,7 +97,7 @@ impl Note {
             Self::UnreadTable { at, reason } => {
                 in_line(keys::NOTE_TABLE_ERROR, at).with("reason", vec![reason])
             }
-            Self::TableLag => keys::NOTE_TABLE_LAG.into(),
+
             Self::UncheckedInTables(check) => check,
         }
     }

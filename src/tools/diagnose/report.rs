@@ -264,7 +264,7 @@ impl Investigation {
     pub fn report<D>(self, convert: impl Fn(usize, DiagnosedCause) -> D) -> Report<D> {
         let mut report = Report {
             status: self.status,
-            headline: self.headline(),
+            headline: self.answer().conclusion,
             coverage: self.coverage(),
             diagnoses: self
                 .causes

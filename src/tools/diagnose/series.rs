@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use orrery_analysis::compose::Situation;
 use orrery_analysis::detectors::of_snapshot;
 use orrery_analysis::difference::Compared;
 use orrery_analysis::evidence::{Evidence, Snapshot};
@@ -10,7 +11,6 @@ use orrery_analysis::problem::Problem;
 use orrery_analysis::tables::Analysis;
 use orrery_input::copy::Extras;
 use orrery_input::tables::{NamedText, Tables};
-use orrery_measure::answer::Answer;
 use orrery_model::base::collect::grouped;
 use orrery_model::base::sort::Sort;
 
@@ -42,10 +42,10 @@ fn are_of_one_series(one: Snapshot<'_>, other: Snapshot<'_>) -> bool {
         && (one.volume().is_none() || are_alike && is_ordered() && !one.seems_unrelated_to(other))
 }
 
-/// One answer for each comparison with a harm. Each snapshot comes with its path.
+/// One situation for each comparison with a harm. Each snapshot comes with its path.
 ///
 /// A loss between two consecutive snapshots stays whatever follows. Any other harm counts if the last snapshot still has it.
-pub(crate) fn harms(series: &[(Snapshot<'_>, String)]) -> Vec<Answer> {
+pub(crate) fn harms(series: &[(Snapshot<'_>, String)]) -> Vec<Situation> {
     let [earlier @ .., last] = series else {
         return Vec::new();
     };
@@ -59,30 +59,30 @@ pub(crate) fn harms(series: &[(Snapshot<'_>, String)]) -> Vec<Answer> {
         Compared::harms(Evidence::of(*before, *after), target, is_wanted)
     };
     let is_loss = |one: &Problem| one.kind.is_past() || one.kind.is_loss();
-    let (mut answers, mut shown) = (Vec::new(), BTreeSet::new());
+    let (mut found, mut shown) = (Vec::new(), BTreeSet::new());
     for (age, (before, next)) in earlier.iter().zip(series.iter().skip(1)).rev().enumerate() {
         if age == 0 {
             shown.extend(
                 of_snapshot(last.0, &mut Ignore::default()).iter().map(|one| one.kind.name),
             );
         } else {
-            answers.extend(compare([before, next], &is_loss));
+            found.extend(compare([before, next], &is_loss));
         }
         let lasting = compare([before, last], &|one| match is_loss(one) {
             true => age == 0,
             false => !shown.contains(one.kind.name),
         });
-        shown.extend(lasting.iter().flat_map(|answer| &answer.harms).flat_map(|harm| &harm.kinds));
-        answers.extend(lasting);
+        shown.extend(lasting.iter().flat_map(|own| &own.problems).map(|one| one.kind.name));
+        found.extend(lasting);
     }
-    answers
+    found
 }
 
 /// The tables that show a cluster now, and the harms between its snapshots and in other clusters.
 ///
 /// Each directory or archive is a snapshot if they have manifests, describe the same groups or are of several clusters.
 /// Otherwise the same holds for each file.
-pub(crate) fn of_tables(inputs: &Inputs) -> (Vec<NamedText<'static>>, Vec<Answer>) {
+pub(crate) fn of_tables(inputs: &Inputs) -> (Vec<NamedText<'static>>, Vec<Situation>) {
     let directory: fn(&str) -> &str =
         |path| path.rsplit_once('/').map_or("", |(directory, _)| directory);
     for (is_directory, part_of) in [(true, directory), (false, |path| path)] {
@@ -106,9 +106,9 @@ pub(crate) fn of_tables(inputs: &Inputs) -> (Vec<NamedText<'static>>, Vec<Answer
             }
             parts.retain(|part| is_dated(part) || described(part).next().is_some());
         }
-        let (mut answers, mut left_out) = (Vec::new(), BTreeSet::new());
+        let (mut found, mut left_out) = (Vec::new(), BTreeSet::new());
         for (index, cluster) in by_cluster(&parts, snapshot).into_iter().enumerate() {
-            answers.extend(harms(&Vec::from_iter(
+            found.extend(harms(&Vec::from_iter(
                 cluster.iter().map(|part| (snapshot(part), part.0.to_owned())),
             )));
             let Some((last, earlier)) = cluster.split_last() else {
@@ -120,16 +120,16 @@ pub(crate) fn of_tables(inputs: &Inputs) -> (Vec<NamedText<'static>>, Vec<Answer
             // The logs are checked against the first cluster only.
             if index > 0 {
                 left_out.insert(last.0);
-                answers.push(analyzed(last));
+                found.push(analyzed(last));
             }
             // A snapshot without a table cannot show that a problem in that table has ended.
             let fuller = earlier.iter().rfind(|part| {
                 left_out.contains(part.0) && snapshot(part).shows_more_than(snapshot(last))
             });
-            answers.extend(fuller.map(|part| analyzed(part)));
+            found.extend(fuller.map(|part| analyzed(part)));
         }
         let current = inputs.tables.iter().filter(|text| !left_out.contains(part_of(&text.path)));
-        return (current.cloned().collect(), answers);
+        return (current.cloned().collect(), found);
     }
     (inputs.tables.clone(), Vec::new())
 }
@@ -141,9 +141,16 @@ fn snapshot<'a>((_, (tables, extras)): &'a Part<'_>) -> Snapshot<'a> {
     Snapshot::of_tables(tables, extras)
 }
 
-fn analyzed((_, (tables, extras)): &Part<'_>) -> Answer {
-    let analysis = Analysis::of_copy(tables, extras, &mut Ignore::default());
-    Answer { limits: Vec::new(), ..analysis.draft().finish().answer }
+fn analyzed((_, (tables, extras)): &Part<'_>) -> Situation {
+    of_copy(tables, extras)
+}
+
+/// The notes of a diagnosis say what the tables lack.
+pub(crate) fn of_copy(tables: &Tables, extras: &Extras) -> Situation {
+    let mut own = Analysis::of_copy(tables, extras, &mut Ignore::default()).situation();
+    own.coverage.missing.clear();
+    own.coverage.assumed.clear();
+    own
 }
 
 /// The groups whose offsets it has.

@@ -1,5 +1,6 @@
 //! What volumes and admin tables add to logs: each group's coordinator, and whether it works.
 
+use orrery_analysis::compose::Situation;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
@@ -13,13 +14,13 @@ use orrery_analysis::volume::Volume;
 use orrery_analysis::volume::report::{Analysis, Options, Status};
 use orrery_input::copy::Extras;
 use orrery_input::tables::{Location, TableError, Tables};
-use orrery_measure::answer::{Answer, Target};
+use orrery_measure::answer::Target;
 use orrery_model::base::cast::usize_of;
 use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Message;
 
 use super::finding::{Finding, Quote};
-use super::headline::Headline;
+
 use super::names::Names;
 use super::note::Note;
 use super::{Confidence, Inputs, keys};
@@ -32,9 +33,8 @@ pub(super) struct VolumeState {
     volume: Rc<Volume>,
     extras: Extras,
     target: Target,
-    headline: Message,
-    /// The answer of `analyze`.
-    answer: Answer,
+    /// What `analyze` finds.
+    situation: Situation,
     has_trouble: bool,
     is_healthy: bool,
     coordinators: BTreeMap<String, String>,
@@ -46,7 +46,7 @@ impl VolumeState {
     pub fn of(file: u32, volume: &Volume, extras: &Extras) -> Self {
         let options = Options { now: extras.time, ..Options::default() };
         let analysis = Analysis::of_copy(volume, extras, options).finish(volume);
-        let answer = analysis.draft(volume, None).finish().answer;
+        let situation = analysis.situation(volume);
         let report = analysis.into_report(volume);
         let mut outages = BTreeMap::new();
         let unserved =
@@ -74,12 +74,12 @@ impl VolumeState {
             file,
             volume: Rc::new(volume.clone()),
             extras: extras.clone(),
-            answer,
+            situation,
             target: extras.target(),
             has_trouble: !matches!(report.verdict.status, Status::Healthy | Status::Incomplete)
                 || volume.gaps().iter().any(|gap| gap.is_damage()),
             is_healthy: report.verdict.status == Status::Healthy,
-            headline: report.verdict.headline,
+
             coordinators: report
                 .groups
                 .into_iter()
@@ -118,7 +118,7 @@ pub(super) struct Snapshots<'a> {
     /// The last volume of each cluster. What only an earlier one shows has ended.
     volumes: Vec<&'a VolumeState>,
     /// What each snapshot has lost or made worse since the one before it.
-    compared: Vec<Answer>,
+    compared: Vec<Situation>,
     /// Their files are named by index.
     pub tables: Option<Tables>,
     extras: Extras,
@@ -170,7 +170,7 @@ impl<'a> Snapshots<'a> {
         let failing = self.volumes.iter().rfind(|one| !one.outages.is_empty());
         let path = failing.map(|volume| names.file(volume.file));
         if let Some(compared) = self.compared.first().filter(|_| !names.redacts) {
-            return compared.target.clone();
+            return compared.own.target.clone();
         }
         Target {
             paths: Vec::from_iter(path.filter(|_| !names.redacts)),
@@ -179,28 +179,34 @@ impl<'a> Snapshots<'a> {
         }
     }
 
-    /// The answers of `diff` and `analyze` that have a harm. Those of `analyze` have the index of their file.
-    pub fn answers(&self, names: &Names<'_>) -> Vec<(Option<u32>, Answer)> {
-        let of_tables = self.tables.iter().filter(|_| !self.problems.is_empty()).map(|tables| {
-            let answer = tables::Analysis::of_copy(tables, &self.extras, &mut Ignore::default())
-                .draft()
-                .finish()
-                .answer;
-            // The notes say what the tables lack.
-            (self.table_file, Answer { limits: Vec::new(), ..answer }.at(self.target(names)))
-        });
-        let of_volumes =
-            self.volumes.iter().map(|volume| (Some(volume.file), volume.answer.clone()));
-        let all = self
-            .compared
+    /// What `diff` and `analyze` find, if that is a harm. What `analyze` finds has the index of its file.
+    pub fn situations(&self, names: &Names<'_>) -> Vec<(Option<u32>, Situation)> {
+        let of_tables = self
+            .tables
             .iter()
-            .map(|answer| (None, answer.clone()))
-            .chain(of_volumes)
-            .chain(of_tables);
-        all.filter(|(_, answer)| !answer.harms.is_empty()).collect()
+            .map(|tables| (self.table_file, series::of_copy(tables, &self.extras)));
+        let of_volumes =
+            self.volumes.iter().map(|volume| (Some(volume.file), volume.situation.clone()));
+        let compared = self.compared.iter().map(|own| (None, own.clone()));
+        let mut all = Vec::from_iter(compared.chain(of_volumes).chain(of_tables));
+        all.retain(|(_, own)| own.problems.iter().any(|one| one.kind.matters()));
+        // A table is read under the index of its file.
+        for problem in all.iter_mut().flat_map(|(_, own)| &mut own.problems) {
+            if let Ok(index) = problem.file.parse() {
+                problem.file = names.file(index);
+            }
+        }
+        for (file, own) in all.iter_mut().filter(|_| names.redacts) {
+            let problems = own.problems.iter().map(|one| one.hidden(keys::HIDDEN)).collect();
+            (*file, *own) = (
+                None,
+                Situation { problems, ..Situation::new(own.word, own.status, keys::HIDDEN) },
+            );
+        }
+        all
     }
 
-    /// The index under which [`Self::answers`] has the snapshot that this quotes.
+    /// The index under which [`Self::situations`] has the snapshot that this quotes.
     pub const fn file_of(&self, quote: &Quote<'_>) -> Option<u32> {
         match quote {
             Quote::Snapshot { file, .. } => Some(*file),
@@ -256,8 +262,8 @@ impl<'a> Snapshots<'a> {
             || self.volumes.iter().any(|volume| volume.has_trouble)
     }
 
-    /// The headline that `analyze` gives the tables, and the checks that they do not allow.
-    pub fn table_verdict(&self, names: &Names<'_>) -> Option<(Headline, Vec<Message>)> {
+    /// What `analyze` concludes of tables without a problem, and the checks that they do not allow.
+    pub fn table_verdict(&self, names: &Names<'_>) -> Option<(Message, Vec<Message>)> {
         let copy = (self.tables.as_ref()?, &self.extras);
         let redacted = names.redacts.then(|| Tables::redacted_copies([copy]));
         let (tables, extras) =
@@ -271,9 +277,7 @@ impl<'a> Snapshots<'a> {
             at.file = names.file(file_of(at)).into();
         }
         let unchecked = unchecked.iter().map(Unchecked::message).collect();
-        let answer = Box::new(analysis.draft().finish().answer);
-        let verdict = analysis.report.verdict.headline;
-        Some((Headline::Tables { verdict, answer }, unchecked))
+        Some((analysis.situation().own.conclusion, unchecked))
     }
 
     pub fn shows_operation(&self) -> bool {
@@ -292,19 +296,23 @@ impl<'a> Snapshots<'a> {
             if names.redacts { Message::new(keys::HIDDEN) } else { message.clone() }
         };
         // One snapshot can look healthy after a loss.
-        let volumes = self.volumes.iter().filter(|_| self.compared.is_empty()).map(|volume| {
-            Note::Volume { file: names.file(volume.file), verdict: volume.headline.clone() }
+        let sound = self
+            .volumes
+            .iter()
+            .filter(|one| self.compared.is_empty() && one.situation.worst().is_none());
+        let volumes = sound.map(|volume| Note::Volume {
+            file: names.file(volume.file),
+            verdict: volume.situation.own.conclusion.clone(),
         });
         let error = self.error.iter().map(|error| Note::UnreadTable {
             at: source(&error.at),
             reason: detail(&error.reason),
         });
-        let has_lag = self.problems.iter().any(|one| one.kind == registry::LAG);
-        let lag = has_lag.then_some(Note::TableLag);
+
         let hidden = (self.tables.as_ref())
             .and_then(|tables| tables::unseen::hidden_groups(tables, &self.extras));
         let hidden = hidden.map(Note::UncheckedInTables);
-        volumes.chain(error).chain(lag).chain(hidden).collect()
+        volumes.chain(error).chain(hidden).collect()
     }
 }
 

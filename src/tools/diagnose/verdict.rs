@@ -10,17 +10,32 @@ use orrery_model::base::cast::u64_of;
 use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Message;
 
-use super::headline::Headline;
 use super::names::Names;
 use super::note::Note;
 use super::remark_kind::Harmless;
 use super::snapshots::Snapshots;
 use super::timeline::Entry;
 use super::{FileKind, Investigation, Role, Status, keys, seen};
-use crate::investigation::DiagnosedCause;
+use orrery_analysis::problem::{Problem, Standing};
+use orrery_input::log::Timestamp;
+use orrery_model::base::duration::seconds;
+
+/// What keeps input without a cause from being called healthy.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Doubt {
+    Unrecognized,
+    Unexplained,
+    Incomplete,
+    UnknownLines,
+    /// The alarming lines are normal, but the log does not show that the group works.
+    Harmless,
+    TooLittle,
+    /// The inputs are only settings, and have no conflict.
+    OnlySettings,
+}
 
 impl Investigation {
-    /// Sets the doubts, the status and the headline, and adds notes on what was not read.
+    /// Sets the doubts, the status and the summary, and adds notes on what was not read.
     pub(super) fn conclude(
         &mut self,
         store: &Store,
@@ -44,14 +59,19 @@ impl Investigation {
         if !has_operation && !has_only_properties && of_tables.is_none() {
             self.doubts.push(Note::NoOperation);
         }
-        let problems = Vec::from_iter(self.causes.iter().map(DiagnosedCause::problem));
+        let causes = self.causes.iter().map(|found| &found.diagnosis);
+        let problems = Vec::from_iter(
+            causes.map(|one| Problem::of(one.cause.kind(), Standing::Known, one.summary.clone())),
+        );
         self.status = match judge(&problems, self.coverage(), &[Condition::Unhealthy]).status {
             GateStatus::Failed => Status::Diagnosed,
             GateStatus::Unknown if self.has_only(FileKind::Unknown) => Status::Unrecognized,
             GateStatus::Unknown => Status::Inconclusive,
             GateStatus::Passed => Status::Healthy,
         };
-        self.headline = of_tables.unwrap_or_else(|| self.choose_headline(entries, has_operation));
+        let is_of_logs = of_tables.is_none() && self.causes.is_empty();
+        self.doubt = self.first_doubt(has_operation).filter(|_| is_of_logs);
+        self.summary = of_tables.unwrap_or_else(|| self.summary(entries));
 
         if self.status != Status::Diagnosed {
             self.notes.extend(unchecked);
@@ -60,10 +80,10 @@ impl Investigation {
         self.notes.extend(time_notes(entries, names));
         self.notes.extend(shared_expiry(entries));
         let has_log = self.files.iter().any(|file| file.kind == FileKind::Log);
-        match self.headline {
-            Headline::Healthy(_) => self.seen = seen::rows(entries, names),
-            Headline::TooLittle if has_log => self.notes.push(Note::NeedsLongerLog),
-            Headline::TooLittle | Headline::Unrecognized => self.notes.push(Note::NeedsLog),
+        match self.doubt {
+            None if is_of_logs => self.seen = seen::rows(entries, names),
+            Some(Doubt::TooLittle) if has_log => self.notes.push(Note::NeedsLongerLog),
+            Some(Doubt::TooLittle | Doubt::Unrecognized) => self.notes.push(Note::NeedsLog),
             _ => {}
         }
         let are_all = |is: fn(&Entry<'_>) -> bool| !entries.is_empty() && entries.iter().all(is);
@@ -113,25 +133,38 @@ impl Investigation {
         doubts
     }
 
-    /// The first cause decides the headline, or else the first doubt.
-    fn choose_headline(&self, entries: &[Entry<'_>], has_operation: bool) -> Headline {
-        if let Some(first) = self.causes.first() {
-            return Headline::Diagnosed(Box::new(first.diagnosis.clone()));
-        }
+    fn first_doubt(&self, has_operation: bool) -> Option<Doubt> {
         let has_harmless = self.remarks_in(Role::Harmless).next().is_some();
-        match self.doubts.first() {
-            Some(Note::NoKnownInput) => Headline::Unrecognized,
-            Some(Note::UnexplainedLines(_) | Note::SnapshotTrouble) => Headline::Unexplained,
-            Some(Note::UnknownLines(_)) => Headline::UnknownLines,
-            Some(Note::NoOperation) if !has_harmless => Headline::TooLittle,
+        Some(match self.doubts.first() {
+            Some(Note::NoKnownInput) => Doubt::Unrecognized,
+            Some(Note::UnexplainedLines(_) | Note::SnapshotTrouble) => Doubt::Unexplained,
+            Some(Note::UnknownLines(_)) => Doubt::UnknownLines,
+            Some(Note::NoOperation) if !has_harmless => Doubt::TooLittle,
             Some(Note::NoOperation | Note::EndsInRebalance) if self.other_errors().is_some() => {
-                Headline::TooLittle
+                Doubt::TooLittle
             }
-            Some(Note::NoOperation | Note::EndsInRebalance) => Headline::Harmless,
-            Some(_) => Headline::Incomplete,
-            None if has_operation => Headline::Healthy(seen::span(entries)),
-            None => Headline::ValidSettings,
-        }
+            Some(Note::NoOperation | Note::EndsInRebalance) => Doubt::Harmless,
+            Some(_) => Doubt::Incomplete,
+            None if has_operation => return None,
+            None => Doubt::OnlySettings,
+        })
+    }
+
+    fn summary(&self, entries: &[Entry<'_>]) -> Message {
+        Message::new(match self.doubt {
+            None | Some(Doubt::Harmless) if self.longest_wait_ms > 0 => {
+                return Message::new(keys::HEADLINE_STREAMS_WAIT)
+                    .with("seconds", seconds(self.longest_wait_ms));
+            }
+            None => return seen::span(entries).map_or(keys::HEADLINE_HEALTHY.into(), healthy),
+            Some(Doubt::Unrecognized) => keys::HEADLINE_UNRECOGNIZED,
+            Some(Doubt::Unexplained) => keys::HEADLINE_UNEXPLAINED,
+            Some(Doubt::Incomplete) => keys::HEADLINE_INCOMPLETE,
+            Some(Doubt::UnknownLines) => keys::HEADLINE_UNKNOWN_LINES,
+            Some(Doubt::TooLittle) => keys::HEADLINE_TOO_LITTLE,
+            Some(Doubt::Harmless) => keys::HEADLINE_HARMLESS,
+            Some(Doubt::OnlySettings) => keys::HEADLINE_SETTINGS,
+        })
     }
 
     /// What the status rests on.
@@ -230,4 +263,17 @@ fn gaps(store: &Store, names: &Names<'_>) -> Vec<Note> {
         error: event.pattern.render(|_| "…".to_owned()),
     }));
     gaps
+}
+
+fn healthy(span: [Timestamp; 2]) -> Message {
+    let [from, to] = span.map(|time| {
+        let text = time.to_string();
+        text.split('.').next().unwrap_or_default().to_owned()
+    });
+    if from == to {
+        return Message::new(keys::HEADLINE_HEALTHY_AT).with("time", from);
+    }
+    let date = from.split_once(' ').map_or("", |(date, _)| date);
+    let to = to.strip_prefix(date).unwrap_or(&to).trim_start().to_owned();
+    Message::new(keys::HEADLINE_HEALTHY_BETWEEN).with("from", from).with("to", to)
 }

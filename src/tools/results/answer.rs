@@ -21,7 +21,7 @@ pub struct Answer {
     pub urgency: Option<String>,
     /// The command's first line, without the urgency and the name of its input.
     pub conclusion: String,
-    /// The command's second line, which has the action of step 1 if the steps begin with a repair.
+    /// The action of step 1 and its condition, if the steps begin with a repair.
     pub first_action: Option<String>,
     pub reason: Option<String>,
     /// The release of kaas that was simulated. Null if none was.
@@ -45,8 +45,8 @@ pub struct Answer {
 }
 
 #[derive(Clone)]
-struct Document(Rc<LayOut>);
-type LayOut = dyn Fn(Layout, &[String]) -> Doc;
+struct Document(Rc<source::Answer>, Rc<LayOut>);
+type LayOut = dyn Fn(&source::Answer, Layout, &[String]) -> Doc;
 
 impl fmt::Debug for Document {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -162,6 +162,23 @@ impl Answer {
         locale: Locale,
         document: impl Fn(&source::Answer, Layout, &[String]) -> Doc + 'static,
     ) -> Self {
+        Self::of(Document(answer.into(), Rc::new(document)), locale)
+    }
+
+    /// The same in another language.
+    #[must_use]
+    pub fn in_locale(&self, locale: Locale) -> Self {
+        Self::of(self.document.clone(), locale)
+    }
+
+    /// Its messages and commands, for a front end that lays them out itself.
+    #[must_use]
+    pub fn source(&self) -> &source::Answer {
+        &self.document.0
+    }
+
+    fn of(document: Document, locale: Locale) -> Self {
+        let answer = &*document.0;
         let text = |message: &Message| message.text_in(locale);
         let harm = |harm: &source::Harm| Harm {
             kinds: harm.kinds.clone(),
@@ -176,7 +193,7 @@ impl Answer {
             urgency: answer.urgency.map(|urgency| text(&urgency.describe().1)),
             conclusion: text(&answer.conclusion),
             first_action: answer.first_action().as_ref().map(text),
-            reason: answer.reason.as_ref().map(text),
+            reason: answer.cause().as_ref().map(text),
             kaas_version: answer.release,
             harms: answer.harms.iter().map(harm).collect(),
             worse: answer.worse,
@@ -185,13 +202,13 @@ impl Answer {
             variables: variables(&answer.steps, &answer.target).as_ref().map(text),
             limits: answer.limits.iter().map(text).collect(),
             notes: answer.notes.iter().map(text).collect(),
-            document: Document(Rc::new(move |layout, names| document(&answer, layout, names))),
+            document,
         }
     }
 
     /// The answer and the details of its result. `names` are those of the inputs.
     pub fn document(&self, layout: Layout, names: &[String]) -> Doc {
-        self.document.0(layout, names)
+        self.document.1(self.source(), layout, names)
     }
 
     /// The whole result as the command writes it with `--format md --all`. `names` are those of the inputs.

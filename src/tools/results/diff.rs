@@ -122,6 +122,26 @@ pub struct Comparison {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub ignored: Option<Vec<Ignored>>,
+    #[serde(skip)]
+    compared: Shared,
+}
+
+#[derive(Clone)]
+struct Shared(Rc<Compared>);
+
+impl std::fmt::Debug for Shared {
+    fn fmt(&self, out: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        out.write_str("Compared")
+    }
+}
+
+impl Comparison {
+    /// What it was made from, for a figure.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn compared(&self) -> &Compared {
+        &self.compared.0
+    }
 }
 
 /// The comparison of volumes.
@@ -292,7 +312,6 @@ fn compare(
         )
         .unless_redacted(options.redact),
         restore_directory: options.restore.clone(),
-        ..Request::default()
     };
     Compared::of(evidence, request).map_err(Error::of(if is_volume || earlier.is_some() {
         ""
@@ -504,6 +523,7 @@ impl Diff {
                 left_out: restore.left_out.clone(),
             }),
             ignored: ignored(&request.ignore),
+            compared: Shared(compared.clone()),
         };
         match groups {
             None => Self::Kaas(KaasDiff { system: Flavor::Kaas, comparison, moved }.into()),

@@ -93,7 +93,10 @@ impl Snapshot {
         }
     }
 
-    fn new(contents: Contents, extras: Extras) -> Self {
+    /// For a front end that shares the contents.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn new(contents: Contents, extras: Extras) -> Self {
         Self(Rc::new(Shared {
             contents,
             extras,

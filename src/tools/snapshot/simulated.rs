@@ -100,7 +100,7 @@ impl VolumeSnapshot {
     fn analyzed(&self) -> Answer {
         let options = Options { now: self.extras.time, ..Options::default() };
         let analysis = Analysis::of_copy(&self.volume, &self.extras, options).finish(&self.volume);
-        let answer = analysis.draft(&self.volume, None).finish().answer;
+        let answer = analysis.answer(&self.volume);
         answer.at(self.target(&["snapshot.tar.gz"]))
     }
 
@@ -124,8 +124,6 @@ impl VolumeSnapshot {
             &changes,
             &options,
             &mut Ignore::default(),
-            None,
-            &|| (),
         );
         Some(planned.ok()?.answer.at(self.target(&["snapshot.tar.gz"])))
     }

@@ -46,8 +46,7 @@ export async function answerLines(page, scope) {
     ];
     // The command's answer to two copies begins with the status of its gate instead.
     const headline = all(root.closest(".pair") ? ".answer-conclusion" : ".answer-urgency, .answer-conclusion");
-    const facts =
-      ".answer-first, .answer-reason, .answer-release, .answer-group, .answer-harms > li, .answer-costs :is(caption, tr)";
+    const facts = ".answer-reason, .answer-release, .answer-group, .answer-harms > li, .answer-costs :is(caption, tr)";
     const remedy = ".answer-label, .answer-steps > li";
     // The story opens all its costs below their button, which follows the steps.
     const parts = root.matches(".story-answer") ? [facts, remedy].flatMap(all) : all(`${facts}, ${remedy}`);
@@ -73,7 +72,7 @@ function withWholeNames(part, output) {
 }
 
 /** Asserts that the command's output begins with the page's conclusion, reason, harms, costs and steps, and has no more of them. */
-export function assertSameAnswer([conclusion, ...shown], output, name) {
+export function assertSameAnswer([conclusion, ...shown], output, name = output) {
   const parts = shown.map((part) => withWholeNames(part, output));
   // The page has fields where the command explains its variables.
   const [title, ...rest] = output.replace(/\n\n {2}\$[A-Z_]+ is .*/, "").split("\n");

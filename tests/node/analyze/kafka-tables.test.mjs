@@ -135,10 +135,7 @@ test("the library decides as the command does", async () => {
     assert.deepEqual([status, gate.exitCode, JSON.parse(stdout).gate], [exitCode, exitCode, gate], flags);
     assert.deepEqual((await analyzeVolume(resolve(cwd, path), options)).gate, gate);
   }
-  assert.match(
-    cli(0, ["analyze", "healthy", "--fail-on", "lag>99"], { cwd }).stdout,
-    /no group in the tables lags by more/,
-  );
+  assert.match(cli(0, ["analyze", "healthy", "--fail-on", "lag>99"], { cwd }).stdout, /^Passed: .* 99 records/);
   await assert.rejects(analyzeVolume(volume, { failOn: "lag>1" }), { code: "gate-lag-in-volume" });
   assert.throws(() => analyze(described(0, 1), { failOn: "lag" }), { code: "gate-invalid" });
 });

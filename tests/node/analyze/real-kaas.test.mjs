@@ -37,13 +37,13 @@ test("the plan stops the group that the next restart rewound, and the comparison
   assert.match(answer.steps[0].action, /^Stop the consumers of .*"skew-a"/);
   assert.match(
     compared(1, "stale-before", "stale-during").stdout,
-    /"skew-a" went back in 2 partitions: skew-1, skew-2/,
+    /\[offset-reset\].*\n {2}skew-a +skew +1 .*\n {2}skew-a +skew +2 /s,
   );
 });
 
 test("two snapshots around a move of running consumers leave a rewind open", () => {
   const { stdout } = compared(2, "first-before", "first-after");
-  assert.match(stdout, /^Cannot tell: offsets may have been lost/);
+  assert.match(stdout, /^Cannot tell: .*\n.*\[offsets-at-risk\]/);
   assert.match(stdout, /for repeated records/);
 });
 

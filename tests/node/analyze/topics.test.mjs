@@ -23,7 +23,7 @@ test("a topic that no order protects is a condition, and each step names its par
   const { status, stdout } = run(1, "plan few-replicas.tar.gz --restart all --fail-on no-go");
   assert.equal(status, 1);
   assert.match(stdout, /^Hold: .*too few replicas.*: audit, payments /);
-  assert.match(stdout, /Too few replicas\s+After “Broker 3 stops”, there is no leader for audit-0\./);
+  assert.match(stdout, /“Broker 3 stops”, there is no leader for audit-0\..*\[too-few-replicas\]/);
   assert.match(stdout, /After “Broker 3 stops”, .* 2 partitions: payments-0, payments-1\./);
   assert.match(stdout, /kafka-reassign-partitions.*kaas-orrery guard/s);
 });
@@ -56,13 +56,13 @@ test("while analyze says to wait, a plan has no restart unless its entries are g
     assert.match(run(0, `analyze ${copy}`).stdout, /Stop no other broker/);
     // An ignored replica stays out of sync, so only its own broker can be spared.
     const line = `plan ${copy} --restart 102 --fail-on no-go`;
-    const held = run(1, line);
+    const held = run(1, `${line} --all`);
     assert.deepEqual([held.status, held.stdout.includes("guard")], [1, false]);
     assert.match(run(0, `${line} ${entries(held)}`).stdout, /^Go.*guard.*--ignore/s);
     assert.equal(run(1, `plan ${copy} --restart all --fail-on no-go ${entries(held)}`).status, 1);
   }
-  const { stdout } = run(1, "plan ../../snapshots/mid-rollout.tar --restart all");
-  assert.match(stdout, /^Hold the restart.*\n {2}First: [\s\S]*Wait for the transaction/);
+  const { stdout } = run(1, "plan ../../snapshots/mid-rollout.tar --restart all --all");
+  assert.match(stdout, /^Hold: .*\[broker-not-back\].*transaction-owes-markers\].*Wait for the transaction/s);
   assert.doesNotMatch(stdout, /guard/);
 });
 
@@ -80,7 +80,7 @@ test("the printed entries accept each damage to the data", () => {
     "new-disk/before new-disk/after",
     "upgrade/before upgrade/after",
   ]) {
-    const failed = run(1, `diff ${pair} --fail-on worse`);
+    const failed = run(1, `diff ${pair} --fail-on worse --all`);
     assert.equal(failed.status, 1);
     assert.doesNotMatch(failed.stdout, /restore\.sh|--reset-offsets/);
     assert.equal(run(0, `diff ${pair} --fail-on worse ${entries(failed)}`).status, 0, pair);

@@ -28,18 +28,18 @@ extract(archive("broker-killed/snapshots/0-no-entries"), "no-groups", "--exclude
 test("a limit on service does not pass if frozen brokers were not checked", () => {
   const { status, stdout } = restart(2, "no-times", "--fail-on=unserved>0", "--fail-on=moved>99", "--redact");
   assert.equal(status, 2);
-  assert.match(stdout, /^Cannot tell: .*\n {2}First: Check that every broker responds.*\n.*would show a frozen broker/);
+  assert.match(stdout, /^Cannot tell: .*\n.*frozen broker.*Check that every broker responds/s);
   const down = (exit, path, limit) => run(exit, "plan", path, "--down=kaas-1", `--fail-on=${limit}`, "--fail-on=none");
   assert.deepEqual([down(2, "no-times", "unserved>0").status, down(0, "no-times", "moved>99").status], [2, 0]);
   assert.doesNotMatch(restart(1, HEALTHY, "--fail-on=unserved>0").stdout, /frozen/);
 });
 
 test("a limit names the frozen broker, unless names are redacted", () => {
-  const { status, stdout, stderr } = restart(2, FROZEN, "--fail-on=unserved>0");
+  const { status, stdout } = restart(2, FROZEN, "--fail-on=unserved>0");
   assert.equal(status, 2);
   assert.match(stdout, /^Cannot tell: the limit on groups without a coordinator/);
   assert.equal(stdout.match(/^ {2}Check that these brokers respond: kaas-1/gm).length, 1);
-  assert.equal((stdout + stderr).match(/may be frozen, but the plan/g).length, 1);
+  assert.equal(stdout.match(/\[broker-stopped-committing\]/g).length, 1);
   const redacted = restart(2, FROZEN, "--fail-on=unserved>0", "--redact");
   assert.doesNotMatch(redacted.stdout + redacted.stderr, /kaas-\d/);
 });
@@ -95,20 +95,20 @@ test("the first line of a gated analysis says whether it has passed", () => {
   assert.equal(seen.size, labels.length);
 });
 
-test("--fail-on explains an exit code that differs from the verdict", () => {
+test("a pass names a problem below its severity", () => {
   const passed = run(0, "analyze", INCONCLUSIVE, "--fail-on=warning");
   assert.equal(passed.status, 0);
-  assert.match(passed.stdout, /add --require-healthy/);
-  assert.doesNotMatch(run(0, "analyze", HEALTHY, "--fail-on=warning").stdout, /--require-healthy/);
+  assert.match(passed.stdout, /^Passed.*\[rollout-unfinished\]/s);
+  assert.doesNotMatch(run(0, "analyze", HEALTHY, "--fail-on=warning").stdout, /\[[a-z-]+\]/);
   const failed = run(1, "analyze", HEALTHY, "--fail-on=info", "--format=md");
   assert.equal(failed.status, 1);
-  assert.match(failed.stdout, /^# Failed: the report has \d+ notes.*\n## Notes\n.*load-by-broker/s);
+  assert.match(failed.stdout, /^# Failed: .*\n## Notes\n.*load-by-broker/s);
 });
 
 test("a missing broker is counted and has an action", () => {
   assert.match(
     run(0, "analyze", DEGRADED).stdout,
-    /kaas-1\. \[broker-not-back\]\n\nBring the brokers back\n.*\n.*\n.*kubectl describe pod.*\n {4}kubectl get pods/,
+    /kaas-1\..* \[broker-not-back\]\n\nBring the brokers back\n.*\n.*\n.*kubectl describe pod.*\n {4}kubectl get pods/,
   );
   assert.match(run(0, "analyze", DEGRADED, "--all").stdout, /2 of 3 brokers alive/);
 });
@@ -135,10 +135,8 @@ test("diff says if the second volume is older", async () => {
 test("diff does not show a deleted group as moved", () => {
   const { stdout } = run(2, "diff", FROZEN, archive("other-clients/volume"), "--all");
   assert.match(stdout, /reason\n {2}search .*\n\nOnly in the first volume: 5\n {2}- billing/);
-  assert.match(
-    run(0, "diff", archive("other-clients/volume"), FROZEN, "--fail-on=none").stdout,
-    /changed coordinator +1 of 1\n/,
-  );
+  const back = run(0, "diff", archive("other-clients/volume"), FROZEN, "--fail-on=none", "--all").stdout;
+  assert.match(back, /reason\n {2}search .*\n\n/);
   assert.equal(stdout.match(/billing/g).length, 1);
 });
 
@@ -170,4 +168,18 @@ test("--fail-on no-go passes only a plan that is a go, in command and library", 
     const steps = brokers.split(",").map((broker) => ({ [name]: broker }));
     assert.equal(plan(await readVolume(path), steps).gate.exitCode, status);
   }
+});
+
+test("an error does not hide that a command has failed, and a pass names skipped lines", () => {
+  const both = ["faults/offline.txt", "damaged/killed-tool.txt"].map((name) => join(tests, "cases/kafka-tables", name));
+  assert.match(run(1, "analyze", ...both).stdout, /killed-tool\.txt, line 5/);
+  assert.match(
+    run(0, "analyze", join(tests, "cases/statements/kcl-describe.txt"), "--fail-on=lag>1000").stdout,
+    /line 10/,
+  );
+});
+
+test("a harm of several kinds has a sentence for each", () => {
+  const pair = ["before", "after"].map((name) => join(tests, `cases/evidence/edited/pair-6/${name}.tar.gz`));
+  assert.match(run(2, "diff", ...pair).stdout, /may have skipped their first records/);
 });

@@ -115,7 +115,7 @@ test("a deployment names the protocol with the longest unconsumed time", () => {
 test("a comparison of copies says that nothing is worse only if it has checked that", async () => {
   const [before, erased] = [await files(BEFORE), await files(ERASED)];
   const { answer, lostOffsets } = orrery.diff(before, erased);
-  assert.deepEqual([answer.worse, numbers(answer, "lost-offsets")], ["after", [lostOffsets.length]]);
+  assert.deepEqual([answer.worse, answer.harms[0].kinds, lostOffsets.length], ["after", ["offset-lost"], 2]);
   const worse = (first, second) => orrery.diff(first, second, { failOn: "worse" }).answer.worse;
   assert.deepEqual([worse(before, erased), worse(before, before), worse([], [])], ["after", "neither", "unknown"]);
   assert.equal(orrery.diff(before, before, { failOn: "none" }).answer.worse, "unknown");
@@ -227,11 +227,7 @@ g t 0 ${committed} ${end} ${end - committed} c-1 /10.0.0.1 c
     },
   ];
   const { answer } = orrery.diff(table(0, 95, 100), table(2, 115, 1000), { failOn: "worse" });
-  const metrics = ["lag", "arrived-records", "consumed-records"];
-  assert.deepEqual(
-    metrics.flatMap((metric) => numbers(answer, metric)),
-    [885, 900, 20],
-  );
+  assert.match(answer.reason, /\b885\b.*\b20\b.*\b900\b/);
 });
 
 test("a figure has the language of its options, unless its style has one", () => {

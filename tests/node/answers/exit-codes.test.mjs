@@ -49,16 +49,19 @@ test("a plan goes ahead with the entries that it prints for its condition", () =
     [RUNNING, "--scale=2"],
     ["topics/one-replica", "--restart=all"],
   ]) {
-    cli(0, ["plan", ...args, ...entriesIn(cli(1, ["plan", ...args], { cwd }).stdout)], { cwd });
+    cli(0, ["plan", ...args, ...entriesIn(cli(1, ["plan", ...args, "--all"], { cwd }).stdout)], { cwd });
   }
-  assert.match(cli(1, ["plan", RUNNING, "--scale=2"], { cwd }).stdout, /can lose offsets unseen.*\n.*\n +--ignore /);
+  assert.match(
+    cli(1, ["plan", RUNNING, "--scale=2", "--all"], { cwd }).stdout,
+    /can lose offsets unseen.*\n.*\n +--ignore /,
+  );
 });
 
 test("an accepted move is in the first line, and the user's own command needs an entry for each running group", () => {
   const { stdout } = cli(0, ["plan", RUNNING, "--restart=all", "--ignore=code=offsets-at-risk"], { cwd });
   assert.match(stdout, /^Go: .*, apart from what is ignored.*uses assign\(\)/s);
-  const entriesFor = (change) => entriesIn(cli(1, ["plan", RUNNING, change], { cwd }).stdout);
-  assert.deepEqual(entriesFor("--down=kaas-1").slice(-7), entriesFor("--restart=all"));
+  const entriesFor = (change) => entriesIn(cli(1, ["plan", RUNNING, change, "--all"], { cwd }).stdout);
+  assert.deepEqual(entriesFor("--down=kaas-1").slice(-8), entriesFor("--restart=all"));
 });
 
 test("a plan for groups that have not committed for 75 s is a go, and still stops them", () => {

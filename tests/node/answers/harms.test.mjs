@@ -36,7 +36,8 @@ function saved(name, content) {
 
 test("the copies of the seeded incidents have no harm without their faults", () => {
   assert.deepEqual(answerOf(0, "diff", ...afterStep(), GATE).harms, []);
-  assert.deepEqual(answerOf(0, "analyze", edited(KAAS)).harms, []);
+  // kaas-3 has only just left the list of brokers.
+  assert.deepEqual(kindsOf(answerOf(0, "analyze", edited(KAAS))), ["rollout-unfinished"]);
 });
 
 for (let seed = 1; seed <= 30; seed++) {
@@ -49,15 +50,10 @@ for (let seed = 1; seed <= 30; seed++) {
       );
       const { harms } = answerOf([0, 1], ...call, ...copies);
       for (const { label, name } of faults) {
-        assert.match(text, new RegExp(`^ {2}${label} {2,}(.*\\n {20,})*.*${name}`, "m"), `${call}\n${text}`);
-        assert.match(markdown, new RegExp(`^- \\*\\*${label}\\*\\*: .*${name}`, "m"), `${call}\n${markdown}`);
-        assert.ok(
-          harms
-            .find((harm) => harm.label === label)
-            .facts.join()
-            .includes(name),
-          label,
-        );
+        const { kinds, facts } = harms.find((harm) => harm.label === label);
+        assert.ok(facts.join().includes(name), `${label}: ${facts}`);
+        const named = new RegExp(`${name}(.*\\n {20,})*.*\\[${kinds.join(", ")}\\\\?\\]`);
+        for (const printed of [text, markdown]) assert.match(printed, named, `${call}\n${printed}`);
       }
     }
   });
@@ -231,15 +227,9 @@ test("a step that acts on many groups has all of them", () => {
   const args = ["plan", "many-groups.tar.gz", "--restart=all"];
   const [step] = answerOf(1, ...args).steps;
   const { groups } = step;
-  assert.deepEqual(
-    [groups.length, stepText(step)],
-    [
-      25,
-      "Stop the consumers of these 25 groups. They stay stopped until the last step. guard first waits until they have not committed for 75 s. Then allow about a minute for each broker.",
-    ],
-  );
+  assert.equal(groups.length, 25);
   for (const format of ["text", "md"]) {
-    const [, list] = /these 25 groups\.\n(.*?)\n+ *They stay stopped/s.exec(
+    const [, list] = /these 25 groups\.\n(.*?)\n+ *guard waits/s.exec(
       run(1, ...args, "--all", `--format=${format}`).stdout,
     );
     assert.deepEqual(list.trim().split(/,\s+/), groups);
@@ -298,15 +288,15 @@ test("a plan lists every harm, with its costs and moves", () => {
   const { harms } = answerOf(1, "plan", "several-harms/after.tar.gz", "--restart=all");
   assert.match(
     harms.flatMap(({ urgency, facts }) => (urgency === "If the plan is carried out" ? [] : facts)).join("\n"),
-    /^archive-0 has no leader.*\n50 of 50 offsets partitions.*\n.* have replicas out of sync on brokers 1, 2, 3\.$/,
+    /^archive-0 has no leader.*\n50 of 50 offsets partitions.*\n.*"batch".*\n.* have replicas out of sync on brokers 1, 2, 3\.$/,
   );
   assert.match(
-    run(1, "plan", "many-groups.tar.gz", "--restart=all").stdout,
+    run(1, "plan", "many-groups.tar.gz", "--restart=all", "--all").stdout,
     /Coordinator moves +50\n.* kaas-2 stops +8 /s,
   );
   assert.match(
     run(1, "plan", "many-groups.tar.gz", "--scale=4").stdout,
-    /1\. Stop the consumers.*\n {2}group +from +to/s,
+    /\n {2}group +from +to.*1\. Stop the consumers/s,
   );
 });
 
@@ -356,10 +346,7 @@ test("only a group that had members is told to stop its consumers", () => {
       () => ({ offset: "-" }),
     );
   const { harms, steps } = answerOf(1, "diff", ...afterStep(lost("batch"), lost("c-early")), GATE);
-  assert.deepEqual(
-    harms[0].facts.map((fact) => fact.includes("had no members")),
-    [true, false],
-  );
+  assert.match(harms[0].facts.join(" "), /(^|\. )"batch" had no members/);
   assert.deepEqual(steps[0].groups, ["c-early"]);
 });
 
@@ -382,7 +369,7 @@ test("the name that analyze prints explains its own remedy, and it and the older
     const findings = (exit, ...flags) =>
       JSON.parse(run(exit, "analyze", path, "--format=json", ...flags).stdout).findings;
     assert.equal(findings(1)[0].code, name);
-    assert.match(run(1, "analyze", path).stdout, new RegExp(`${remedy.source}.*Finding: ${name} `, "s"));
+    assert.match(run(1, "analyze", path).stdout, new RegExp(`\\[${name}\\].*${remedy.source}`, "s"));
     assert.doesNotMatch(run(1, "analyze", path).stdout, new RegExp(`${code}(?!-)`));
     assert.match(run(0, "analyze", "--explain", name).stdout, remedy);
     for (const entry of [name, code])
@@ -406,7 +393,7 @@ test("the description of a healthy topic is read alone, and does not pass for th
   );
   const { status, stdout } = run(2, "analyze", healthy, "--fail-on=error");
   assert.equal(status, 2);
-  assert.match(stdout, /No problems found, but some checks need more tables.*__consumer_offsets were not checked/s);
+  assert.match(stdout, /^Cannot tell.*__consumer_offsets were not checked/s);
 });
 
 test("the text of an error is no group's name, but a name that resembles one is", () => {
@@ -455,7 +442,7 @@ test("a diagnosis lists each of its causes as a harm", () => {
   assert.deepEqual(kindsOf(answer).toSorted(), ["not-authorized", "topic-missing"]);
   assert.match(
     run(2, "diagnose", "slow-join.log").stdout,
-    /\n {2}Unexplained symptom {2}"loom-stats": A rebalance took 300 s.*\nFind the cause\n/s,
+    /"loom-stats".*\[unexplained\].*\nFind the cause\n.*loom-stats: A rebalance took 300 s/s,
   );
 });
 

@@ -10,8 +10,8 @@ const copy = (name) => readVolume(join(tests, `cases/kaas-runs/broker-killed/sna
 
 test("a redacted go with a broker down still says to stop the consumers", async () => {
   const files = await copy("1-before");
-  const { verdict, gate } = plan(files, [{ down: "kaas-1" }, { restart: "all" }], { failOn: "no-go", redact: true });
-  assert.match(verdict.decisionText, /^Stop the consumers first/);
+  const { answer, gate } = plan(files, [{ down: "kaas-1" }, { restart: "all" }], { failOn: "no-go", redact: true });
+  assert.equal(answer.urgency, "Stop the consumers first");
   assert.equal(gate.exitCode, 1);
 });
 

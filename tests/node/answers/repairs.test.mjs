@@ -77,13 +77,7 @@ test("the verdict and the first action are those of the first harm", () => {
   const { conclusion, firstAction, harms, steps } = answerOf(0, "analyze", "kafka/lagging.tar.gz");
   assert.deepEqual(harms[0].kinds, ["under-replicated"]);
   assert.match(conclusion, /under-replicated/);
-  assert.deepEqual(
-    [firstAction, steps[0].heading],
-    [
-      `First: ${steps[0].action} ${steps[0].caveat} Hold any rollout, and restart a broker only where a step says so.`,
-      harms[0].repair,
-    ],
-  );
+  assert.deepEqual([firstAction, steps[0].heading], [`${steps[0].action} ${steps[0].caveat}`, harms[0].repair]);
 });
 
 test("scaling up stops the consumers first, and scales under guard", () => {
@@ -217,9 +211,13 @@ test("a consumer that is cut off from kaas is not said to consume", () => {
   assert.doesNotMatch(stdout, /no partition lost its consumer/);
 });
 
-test("the lost offsets are counted when a lost topic is the conclusion", () => {
+test("the lost offsets are a harm of their own when a lost topic is the conclusion", () => {
   const pair = ["before", "after"].map((name) => `../harms/topic-recreated/${name}.tar.gz`);
-  assert.match(JSON.stringify(answerOf(1, "diff", ...pair, "--fail-on=worse").costs), /"lost-offsets"/);
+  const { harms } = answerOf(1, "diff", ...pair, "--fail-on=worse");
+  assert.deepEqual(
+    harms.flatMap(({ kinds }) => kinds).filter((kind) => kind.endsWith("-lost")),
+    ["topic-lost", "offset-lost"],
+  );
 });
 
 test("a reassignment gives the partitions the replicas of the first snapshot", () => {

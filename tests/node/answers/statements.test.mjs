@@ -38,7 +38,7 @@ const WORKING = "no-fence-advice.copy.tar.gz";
 
 test("an assignment that real brokers ignored is repaired by a new controller, and then checked", () => {
   const { stdout } = run(1, "analyze", "pin-outlives-topic-change.copy.tar.gz");
-  assert.match(stdout, /^Act now\. Brokers ignore assignment\.json.*\n {2}First: .*\n.* 3\/10, .* 3\/18\./);
+  assert.match(stdout, /^Act now\. Brokers ignore assignment\.json.*\n.* 3\/10, .* 3\/18\./);
   assert.doesNotMatch(stdout, /Every commit/);
   assert.deepEqual(printedCommands(stdout).slice(-2), [
     "kaas-orrery guard --release prod -n kafka --ignore code=assignment-ignored --expect-restart -- kubectl -n kafka delete pod prod-kaas-0",
@@ -59,8 +59,8 @@ test("an edit of assignment.json is no silence, but an old last write is", () =>
   const copy = edited("false-nothing-written.copy.tar.gz", {
     "assignment.json": (file) => Object.assign(file, { generatedAt: "2027-01-01T08:13:00Z" }),
   });
-  assert.doesNotMatch(run(1, "analyze", copy).stdout, /Not checked/);
-  assert.match(run(1, "analyze", copy, "--now", "2027-01-01T09:00:00Z").stdout, /Nothing was written/);
+  assert.doesNotMatch(run(1, "analyze", copy, "--all").stdout, /Not checked/);
+  assert.match(run(1, "analyze", copy, "--now", "2027-01-01T09:00:00Z", "--all").stdout, /Nothing was written/);
 });
 
 test("a fence that a repair has removed needs no upgrade", () => {
@@ -137,7 +137,7 @@ test("a headline counts all brokers that are down", () => {
       file.consumerGroups = [];
     },
   });
-  assert.match(gate(1, WORKING, after).stdout, /^Failed: 2 brokers have not recovered \(kaas-1, kaas-2\)/);
+  assert.match(gate(1, WORKING, after).stdout, /^Failed: .*kaas-1, kaas-2\n.*\[broker-not-back\]/);
 });
 
 test("printed options with quoted names are accepted in an ignore list", () => {
@@ -149,7 +149,7 @@ test("printed options with quoted names are accepted in an ignore list", () => {
     renameSync(file(after, id), join(folder(), id));
   }
   const args = ["diff", before, after, "--fail-on", "lost"];
-  const { stdout, status } = run(1, ...args);
+  const { stdout, status } = run(1, ...args, "--all");
   assert.equal(status, 1);
   const [line] = stdout.match(/--ignore \$'.*/);
   assert.equal(run(0, ...args, "--ignore-file", saved("list", `${line} # known\n`)).status, 0, line);

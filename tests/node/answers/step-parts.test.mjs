@@ -18,11 +18,10 @@ const HARMED = [
   "diagnose reasons/consumer.log",
 ];
 
-test("the second line is the action of step 1 with its condition, and each action is one sentence", () => {
+test("the first action is that of step 1 with its condition, and each action is one sentence", () => {
   for (const line of HARMED) {
-    const { steps } = answerOf([0, 1], line);
-    const [second] = run([0, 1], line).split("\n")[1].split(" Hold any rollout");
-    assert.equal(second, `  First: ${steps[0].action} ${steps[0].caveat ?? ""}`.trimEnd());
+    const { steps, firstAction } = answerOf([0, 1], line);
+    assert.equal(firstAction, `${steps[0].action} ${steps[0].caveat ?? ""}`.trimEnd());
     for (const { action } of steps) assert.doesNotMatch(action, /[.?!] [A-Z]/);
   }
 });
@@ -92,7 +91,10 @@ test("a plan for the only broker of Kafka shows no move", () => {
   assert.doesNotMatch(stdout, /Coordinator moves|change coordinator/);
 });
 
-test("a cause whose steps are hidden has no first action", () => {
-  const text = run(1, "diagnose repairs/edited/poison.log logs/field/java-offset-out-of-range/input.log");
-  assert.equal(text.match(/First: /g).length, 1);
+test("a further cause has its steps only with --all", () => {
+  const line = "diagnose repairs/edited/poison.log logs/field/java-offset-out-of-range/input.log";
+  const { harms, steps } = answerOf(1, line);
+  const has = (text) => harms.map(({ repair }) => text.includes(`\n${repair}\n`) || text.includes(` ${repair}\n`));
+  assert.ok(steps.length > 0);
+  assert.deepEqual([has(run(1, line))[1], has(run(1, `${line} --all`))[1]], [false, true]);
 });

@@ -312,7 +312,7 @@ test("a reader that stops early is no error, and one that reads gets everything"
   assert.deepEqual([cut.status, cut.stderr], [0, ""]);
   const whole = await call(() => {});
   assert.equal(JSON.parse(whole.stdout).groups.length, 20_000);
-  const { stdout } = cli(0, ["analyze", path, "--fail-on", "none"]);
+  const { stdout } = cli(0, ["analyze", path, "--fail-on", "none", "--format", "md"]);
   assert.match(stdout, /… and 19,950 more \(--all shows them\)/);
   assert.ok(cli(0, ["analyze", path, "--fail-on", "none", "--all"]).stdout.split("\n").length > 20_000);
   assert.equal(json("snapshots/healthy.report.json").assignmentAccepted, true);

@@ -86,11 +86,11 @@ for (const [state, fields] of [
     assert.equal(readFileSync(join(options.cwd, "pod"), "utf8"), "prod-kaas-1\n");
     assert.match(
       cli(1, ["analyze", path]).stdout,
-      /^Act now\. A broker is not Ready.*\n {2}First: .*\n {2}The pod of kaas-0 is not Ready/,
+      /^Act now\. A broker is not Ready.*\n {2}The pod of kaas-0 is not Ready/,
     );
     const plan = cli(1, ["plan", path, "--restart", "kaas-2", "--fail-on", "no-go"]);
     assert.notEqual(plan.status, 0);
-    assert.match(plan.stdout, /Broker not Ready +The pod of kaas-0 is not Ready/);
+    assert.match(plan.stdout, /The pod of kaas-0 is not Ready.*\[broker-not-ready\]/);
   });
 }
 

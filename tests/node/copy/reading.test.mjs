@@ -98,8 +98,8 @@ test("several descriptions show a stall only if the commits stand for long enoug
     [watched.replace(/^2031.*/gm, ""), /has a lag/],
   ]) {
     const { answer } = analyze(text);
-    assert.match(answer.conclusion, expected);
-    assert.match(answer.reason, /more than once/);
+    assert.match(`${answer.conclusion} ${answer.reason}`, expected);
+    assert.match([answer.reason, ...answer.limits, ...answer.notes].join(), /"mailer" went from [\d,]+ to [\d,]+/);
   }
 });
 

@@ -14,14 +14,14 @@ const causes = ({ diagnoses }) => diagnoses.map(({ groupId, cause }) => `${group
 
 test("diagnose takes text, bytes and named files, and its scenarios run", () => {
   const report = diagnose([{ name: "app.log", text: text("01") }, gzipSync(text("03")), text("17")]);
-  assert.deepEqual(causes(report), ["invoice-mailer poll-timeout", "null poll-timeout", "dispatch coordinator-moved"]);
-  assert.deepEqual(report.diagnoses[0].evidence[0], {
+  assert.deepEqual(causes(report), ["null poll-timeout", "invoice-mailer poll-timeout", "dispatch coordinator-moved"]);
+  assert.deepEqual(report.diagnoses[1].evidence[0], {
     file: "app.log",
     line: 5,
     time: "2026-03-09 09:19:06.317",
     text: text("01").match(/\[Consumer [^\]]*\] consumer poll timeout has expired.*/)[0],
   });
-  assert.match(JSON.stringify(report.diagnoses[0].answer.steps), /max\.poll\.interval\.ms/);
+  assert.match(JSON.stringify(report.diagnoses[1].answer.steps), /max\.poll\.interval\.ms/);
   for (const { scenario } of report.diagnoses) assert.equal(runScenario(scenario).ok, true);
 });
 
@@ -67,11 +67,7 @@ test("the verdict comes first and decides the exit code", () => {
       0,
       /^Nothing to do\. No known fault from .*\n +Groups in the input: "welcome-mail"\.\n\n +Rebalances +1\n +Last assignment of consumer-welcome-mail-1 +signups \[0, 1\]\n$/,
     ],
-    [
-      text("07"),
-      1,
-      /^Act now\. Client "parcel-.+" cannot join group "parcel-tracker".*\n.*\n.* \[protocol-mismatch\]\n/,
-    ],
+    [text("07"), 1, /^Act now\. Client "parcel-.+" cannot join group "parcel-tracker".*\n.* \[protocol-mismatch\]\n/],
     ["UNKNOWN_MEMBER_ID", 2, /^Check further\. Inconclusive.*If a consumer got this error, fetch its log/s],
     ["", 2, /^Check further\. Nothing recognized/],
   ]) {
@@ -83,7 +79,7 @@ test("the verdict comes first and decides the exit code", () => {
 
 test("the fix follows the reason, and counts, consequences and the replay need --all", () => {
   const [short, whole] = [[], ["--all"]].map((flags) => cli(1, ["diagnose", path("01"), ...flags]).stdout);
-  assert.match(short, /^.*\n.*\n.*\n\nEither .*\n {2}1\. Take fewer records/);
+  assert.match(short, /^.*\n.*\n\nEither .*\n {2}1\. Take fewer records/);
   for (const detail of [/Known messages: 17/, /Consequences/, /MEMBER_ID_REQUIRED/, /seconds stalled +603 +800\n/]) {
     assert.doesNotMatch(short, detail);
     assert.match(whole, detail);
@@ -134,4 +130,9 @@ test("other commands point to diagnose", () => {
     assert.match(stderr, /kaas-orrery diagnose/, command);
     assert.equal(status, 2);
   }
+});
+
+test("a problem in tables is placed in their file", () => {
+  const archive = join(tests, "cases/topics/offline/after.tar.gz");
+  assert.match(cli(1, ["diagnose", archive]).stdout, /after\.tar\.gz\/topic\.txt:16:1\).*\[partition-offline\]/);
 });

@@ -131,7 +131,8 @@ test("an answer says each thing once, and keeps the note on resets beside a loss
   const stalled = (failOn) => diff(table(0, [9]), table(2, [9]), { failOn });
   assert.deepEqual(stalled(["stalled", "stalled"]).gate, stalled("stalled").gate);
   const { reason } = diff(table(0, [9]), table(2, [5])).answer;
-  assert.ok(diff(table(0, [9, 9]), table(2, [5])).answer.notes.includes(reason));
+  const { harms } = diff(table(0, [9, 9]), table(2, [5])).answer;
+  assert.deepEqual(harms.find(({ kinds }) => kinds.includes("offset-reset")).facts, [reason]);
   const [files] = await volumes("volume-before");
   const torn = files.map((file) => (file.path.endsWith("billing.json") ? { ...file, text: "{" } : file));
   const { answer } = diff(torn, files, { failOn: "lost" });

@@ -127,16 +127,16 @@ test("each condition of diff stops at its harm in tables", () => {
 test("with conditions, the first line of diff is their result", () => {
   const first = (exit, flags) => run(exit, `diff members-gone-1.txt members-gone-2.txt ${flags}`).stdout.split("\n")[0];
   assert.match(first(0, "--fail-on lost --ignore code=consumption-stopped"), /^Passed/);
-  assert.match(first(1, "--fail-on lost,stalled"), /^Failed: Group "billing" is stalled/);
+  assert.match(first(1, "--fail-on lost,stalled"), /^Failed: Group "billing" /);
   const volumes = (exit, condition) => run(exit, `diff before.tar.gz erased.tar.gz --fail-on ${condition}`);
   const failed = volumes(1, "lost");
   assert.match(failed.stdout, /^Failed: Group "billing" has lost 2 committed offsets\n/);
   assert.doesNotMatch(failed.stdout, /are gone/);
-  assert.equal(failed.stderr, '--fail-on lost: committed offsets of "billing" are gone.\n');
-  assert.match(volumes(2, "reset").stdout, /^Cannot tell: .*\n {2}First: .*\n {2}Group "billing" has lost/);
+  assert.equal(failed.stderr, 'Committed offsets of "billing" are gone.\n');
+  assert.match(volumes(2, "reset").stdout, /^Cannot tell: .*"billing".*\[offset-lost\]/s);
 });
 
-test("diff begins with the offsets that it cannot compare", () => {
+test("diff names the offsets that it cannot compare", () => {
   const torn = folder();
   execFileSync("tar", ["-xf", join(cwd, "before.tar.gz"), "-C", torn]);
   const path = readdirSync(torn, { recursive: true }).find((name) => name.endsWith(BILLING));
@@ -145,7 +145,7 @@ test("diff begins with the offsets that it cannot compare", () => {
   utimesSync(join(torn, path), atime, mtime);
   assert.match(
     run(0, `diff ${torn} before.tar.gz --fail-on none`).stdout,
-    /^.*the offsets of 1 group are unknown\n.*"billing"/,
+    /^.*\n.*\n {2}The offsets of "billing" could not be compared/,
   );
 });
 
@@ -194,7 +194,7 @@ test("advice to start a broker names the file to repair first", async () => {
   assert.match(explain("search", damaged).findings[0].advice, /billing\.json.* before kaas-1 starts.*Start kaas-1/);
 });
 
-test("findings come worst first, and the command names every code", () => {
+test("findings come worst first, and the command names the code of every error and warning", () => {
   const tables = "../kafka-tables/faults/idle.txt ../kafka-tables/faults/two-down.txt";
   for (const paths of ["../../snapshots/messy.tar", "hidden-error.tar.gz", tables]) {
     const { findings } = JSON.parse(run(1, `analyze ${paths} --format json`).stdout);
@@ -207,7 +207,7 @@ test("findings come worst first, and the command names every code", () => {
     assert.deepEqual(ranks, ranks.toSorted());
     const { stdout } = run(1, `analyze ${paths}`);
     assert.deepEqual(
-      codes.filter((code) => !stdout.includes(code)),
+      findings.filter(({ severity, code }) => severity !== "info" && !stdout.includes(code)),
       [],
     );
   }

@@ -35,7 +35,7 @@ test("a deleted backlog fails, unless the group's pace explains that it was read
 
 test("a backlog that shrinks far faster than its group reads is no pass", () => {
   const text = withBacklog(2, readTo(500_500));
-  assert.match(text, /^Cannot tell: records may have been skipped/);
+  assert.match(text, /^Cannot tell: .*\n.*\[backlog-vanished\]/);
   assert.equal(text.match(/"billing" may have skipped/g).length, 1);
 });
 

@@ -53,7 +53,7 @@ for (const { name, harmful, hidden, deliberate, what, now } of PAIRS) {
     const [before, after] = await Promise.all(paths(name).map((path) => readVolume(path)));
     assert.equal(diff(before, after, { failOn: "worse", now, ignore }).gate.exitCode, status);
     if (status === 0) return;
-    const accepted = gate(0, name, ...args, ...printed(stdout));
+    const accepted = gate(0, name, ...args, ...printed(gate(status, name, ...args, "--all").stdout));
     assert.equal(accepted.status, 0, accepted.stdout);
     assert.match(accepted.stdout, /^Passed: [\w ]+, apart from what is ignored.*Ignored: /s);
   });
@@ -182,7 +182,7 @@ test("any group id can be accepted with the printed option", () => {
     writeFileSync(join(cwd, "1.txt"), tables(id, 9));
     writeFileSync(join(cwd, "2.txt"), tables(id, 1));
     const check = (exit, ...args) => run(exit, "diff", "1.txt", "2.txt", "--fail-on=reset", ...args);
-    assert.deepEqual([check(1).status, check(0, ...printed(check(1).stdout)).status], [1, 0], id);
+    assert.deepEqual([check(1).status, check(0, ...printed(check(1, "--all").stdout)).status], [1, 0], id);
   }
 });
 
@@ -194,7 +194,7 @@ test("analyze and plan print and take the same entries", async () => {
     ["analyze", leftovers, "--fail-on=warning"],
     ["plan", join(tests, "cases/gates/hidden-error.tar.gz"), "--restart=kaas-0"],
   ]) {
-    const stopped = run(1, ...args);
+    const stopped = run(1, ...args, "--all");
     assert.equal(stopped.status, 1, stopped.stdout);
     const moves = args[0] === "plan" ? ["--ignore=code=offsets-at-risk"] : [];
     run(0, ...args, ...printed(stopped.stdout), ...moves);
@@ -228,7 +228,10 @@ test("a file with only a time and kubectl's error counts as a failed command", (
   cpSync(after, cut, { recursive: true });
   const error = "E1226 16:56:34.120331   4412 v2.go:167] read tcp 192.0.2.7:443: connection reset by peer";
   writeFileSync(join(cut, "groups.txt"), `Sat Dec 26 16:56:33 UTC 2026\n${error}\n`);
-  assert.match(run(2, "diff", before, cut, "--fail-on=worse").stdout, /^Cannot tell.*reported an error/s);
+  assert.match(
+    run(2, "diff", before, cut, "--fail-on=worse").stdout,
+    /^Cannot tell.*groups\.txt, line 2: A command failed/s,
+  );
 });
 
 test("the table of another tool is called that", () => {

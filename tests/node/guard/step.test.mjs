@@ -74,7 +74,7 @@ test("a signal to guard alone leaves the step running, and reports a loss that i
 test("a replica that stays behind ends it at the timeout", () => {
   const { status, result } = guard(["--timeout", "30s", "--", "touch", "lagging"]);
   assert.deepEqual([status, result.exitCode, result.stepRan], [2, 2, true]);
-  assert.match(result.answer.reason, /clicks/);
+  assert.match(result.answer.harms.flatMap(({ facts }) => facts).join(), /clicks/);
 });
 
 test("the step does not start on a cluster that is not ready, unless the printed exemption is given", () => {
@@ -167,7 +167,7 @@ test("the step does not start while a kaas pod is not Ready", () => {
   const args = ["guard", "--release", "prod", "--format", "json", "--timeout", "3s", "--", "touch", "ran"];
   const { status, stdout } = cli(1, args, { cwd, env: { ...env, PODS, KAAS_DATA_DIR: timedVolume() } });
   const { stepRan, answer } = JSON.parse(stdout);
-  assert.match(answer.reason, /kaas-1 has no Ready pod/);
+  assert.match(answer.harms[0].facts.join(), /kaas-1 has no Ready pod/);
   assert.deepEqual([status, stepRan, existsSync(join(cwd, "ran"))], [1, false, false]);
 });
 

@@ -48,7 +48,7 @@ test("a copy between two pods of a rollout does not pass, and no restart is plan
   );
   assertSays(gate(2, before, helm("passed", { generation: 2 })), 2, /has not begun/);
   assertSays(gate(2, before, "helm-passed.tar.gz"), 2, /does not show the StatefulSet/);
-  assertSays(plan(1, between, "--restart=all"), 1, /--ignore code=rollout-unfinished/);
+  assertSays(plan(1, between, "--restart=all", "--all"), 1, /--ignore code=rollout-unfinished/);
   assertSays(plan(0, between, "--restart=all", "--ignore=code=rollout-unfinished", "--ignore=code=offsets-at-risk"), 0);
 });
 
@@ -278,13 +278,13 @@ test("a cluster is not healthy between two pods of a rollout", () => {
   assertSays(
     run(0, "analyze", between),
     0,
-    /^Wait, and check again\. The rollout has not finished/,
+    /^Wait, and check again\. .*\n.*\[rollout-unfinished\]/,
     /rollout status sts\//,
   );
-  assertSays(run(2, "analyze", between, "--require-healthy"), 2, /The rollout has not finished/);
+  assertSays(run(2, "analyze", between, "--require-healthy"), 2, /\[rollout-unfinished\]/);
 });
 
 test("a pod that a scale-down is stopping need not be replaced", () => {
   const stopping = join(recordedRun("kaas-scale-down"), "0007-after.tar");
-  assertSays(run(0, "analyze", stopping), 0, /^Wait, and check again\. The rollout has not finished/);
+  assertSays(run(0, "analyze", stopping), 0, /^Wait, and check again\. .*\n.*\[rollout-unfinished\]/);
 });

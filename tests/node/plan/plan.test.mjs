@@ -143,7 +143,7 @@ test("a condition names the groups that it concerns", () => {
   mkdirSync(join(copy, file, "../team"));
   copyFileSync(join(copy, file), join(copy, file, "../team/app.json"));
   const old = restart(1, copy, "--kaas-version", "0.3.7").stdout;
-  assert.match(old, /^Stop the consumers first\. 1 group can lose unstored commits.*: "team\/app"/);
+  assert.match(old, /^Stop the consumers first\..*"team\/app".*\[group-in-subdirectory\]/s);
   // 0.3.63 would not find this file.
   assert.match(restart(2, copy).stdout, /--kaas-version/);
 });
@@ -152,11 +152,15 @@ test("the verdict comes first in both languages, and unknown time is not shown a
   const path = recording(KILLED, "1-before");
   assert.match(
     restart(1, path).stdout,
-    /^Stop the consumers first\. All 6 groups can lose offsets if .*\n {2}A commit that .*\n\nCarry out the plan\n[\s\S]*\n\n {2}If the consumers keep running\n {2}Longest failover and rejoin +8 s\n/,
+    /^Stop the consumers first\. All 6 groups .*\n.*\[offsets-at-risk\]\n.*kaas-2 stops +2\n.*\nCarry out the plan\n/s,
+  );
+  assert.match(
+    restart(1, path, "--all").stdout,
+    /If the consumers keep running\n {2}Longest failover and rejoin +8 s\n/,
   );
   assert.deepEqual(
     numbered(restart(1, path).stdout).map((step) => step.split(" ", 3).join(" ")),
-    ["Stop the consumers", "Restart the brokers", "If a group", "If every guard", "Check again after"],
+    ["Stop the consumers", "Restart the brokers", "If a group", "If no step", "Check again after"],
   );
   const chinese = restart(1, path, "--lang", "zh").stdout;
   assert.match(chinese, /^先停止消费者。若消费者保持运行，全部 6 个消费者组都可能丢失/);
@@ -170,7 +174,7 @@ const numbered = (text) => text.match(/(?<=^ {2}\d\. ).*/gm);
 
 test("a restart of messy names the groups at risk, and repairs what its brokers need first", () => {
   const { stdout } = restart(1, MESSY);
-  assert.match(stdout, /^No-go: 9 groups with damaged files can lose offsets: "bom", "empty-file", …/);
+  assert.match(stdout, /^No-go: 9 groups .*\n.*"bom", "empty-file".*\[offsets-file-refused, /);
   assert.deepEqual(
     numbered(stdout).map((step) => step.match(/^\w+ \S*[^\s,]/)[0]),
     ["Save the", "Repair or", "Repair the", "Analyze the"],
@@ -198,12 +202,8 @@ test("a limit that fails comes first, and one that holds hides no decision", () 
     [healthy, "moved>1", /^Failed: the plan is over the limit on moves: 12, at most 1 allowed/],
     [MESSY, "no-go", /^No-go: 9 groups with damaged files can lose offsets/],
     [MESSY, "moved>999", /^No-go: 9 groups/],
-    [join(tests, "snapshots/healthy.tar"), "no-go", /^Cannot tell whether .*\n {2}First: .*\n.*modification times/],
-    [
-      input("gate-lone-file/assignment.json"),
-      "moved>99",
-      /^Cannot tell: the limit on moves.*\n {2}First: .*\n.*whole volume/,
-    ],
+    [join(tests, "snapshots/healthy.tar"), "no-go", /^Cannot tell whether .*\n.*modification times/],
+    [input("gate-lone-file/assignment.json"), "moved>99", /^Cannot tell: the limit on moves.*\n.*whole volume/],
   ]) {
     assert.match(restart([1, 2], path, "--fail-on", limit).stdout, start);
   }
@@ -255,14 +255,14 @@ test("a plan names the volume's errors, and corrupt offsets in place of the gene
   assert.doesNotMatch(said(result), /Offsets can be lost/);
 });
 
-test("an outage is the headline, and moves and outages warn against a reset", () => {
+test("an outage is the headline and gets no command, and moves warn against a reset", () => {
   const together = { ...RESTART, batch: 3 };
   for (const change of [together, [0, 1, 2].map((ordinal) => ({ down: `kaas-${ordinal}` }))]) {
     assert.match(plan(pinned, change).answer.conclusion, /6 of 6 groups cannot commit/);
   }
-  assert.match(
-    said(plan(pinned, together)),
-    /Offsets can be lost\..*reset before any member has joined can rewind or erase.*save/,
+  assert.deepEqual(
+    plan(pinned, together).answer.steps.map(({ command }) => command),
+    [null],
   );
   assert.match(said(plan(pinned, RESTART)), /before any member has joined can rewind or erase/);
 });

@@ -11,7 +11,7 @@ const pins = { billing: "kaas-1", search: "kaas-2", audit: "kaas-0" };
 const stored = { billing: offsets(), search: offsets(), audit: offsets(), hashed: offsets() };
 
 const stopped = ({ answer }) => answer.steps.flatMap(({ groups }) => groups ?? []);
-const risksOffsets = ({ answer }) => /can lose offsets/.test(answer.conclusion);
+const risksOffsets = ({ answer }) => answer.harms.some(({ kinds }) => kinds.includes("offsets-at-risk"));
 
 test("a restart risks every group that moves, for the reason of its release", () => {
   const [old, current, unknown] = [OLD, NEW, undefined].map((tags) =>
@@ -88,5 +88,5 @@ test("a plan and guard name the groups whose offsets an upgrade would hide", () 
 test("a plan that is held still says why its moves are a risk", () => {
   const { answer } = plan(volume({ tags: NEW, dead: ["kaas-1"], stored }), { restart: "all" });
   assert.match(answer.conclusion, /^Hold/);
-  assert.match(answer.limits.join(), /stale cache/);
+  assert.match(answer.harms.find(({ kinds }) => kinds.includes("offsets-at-risk")).facts.join(), /stale cache/);
 });

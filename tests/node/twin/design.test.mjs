@@ -123,10 +123,13 @@ test("explore takes rules, and says which of them it cannot notice", () => {
 
 test("a plan names groups that can lose offsets only if its design loses them", () => {
   const answer = (offsetsLoad, version) => plan(files, { restart: "all" }, { rules: { offsetsLoad }, version }).answer;
-  const atRisk = (...args) => answer(...args).harms.find(({ kinds }) => kinds.includes("offsets-at-risk")).facts[0];
-  for (const lossy of ["on-join", "if-uncached"]) assert.match(atRisk(lossy), /^\d\d groups can lose/);
+  const atRisk = (...args) =>
+    answer(...args)
+      .harms.find(({ kinds }) => kinds.includes("offsets-at-risk"))
+      .facts.at(-1);
+  for (const lossy of ["on-join", "if-uncached"]) assert.match(atRisk(lossy), /", "[\w-]+", …/);
   // No repair keeps the offsets of this group's open transaction.
-  for (const repair of ["after-move", "always"]) assert.match(atRisk(repair), /^1 group can lose.*"parcel-archiver"/);
+  for (const repair of ["after-move", "always"]) assert.match(atRisk(repair), /^[^"]*"parcel-archiver"[^"]*$/);
   assert.match(answer("always", "0.3.63").conclusion, /^A proposal, not kaas 0\.3\.63/);
   const { limits } = plan(files, [{ rule: "offsetsLoad", variant: "after-move" }, { restart: "all" }]).answer;
   assert.match(limits.join("\n"), /only a commit before the first join was tried/);
@@ -149,7 +152,8 @@ for (const flags of [
     assert.doesNotMatch(printed("json"), /\bGo\b|kubectl|guard /);
     const { answer, verdict } = JSON.parse(printed("json"));
     const { steps, tone } = answer;
-    if (verdict.decision === "no-go") assert.match(verdict.decisionText, /^A proposal, .* cannot commit/);
+    if (flags.includes("--batch 3"))
+      assert.deepEqual([verdict.decision, answer.harms[0].kinds], ["no-go", ["commits-fail"]]);
     assert.deepEqual([steps, tone === "ok"], [[], false]);
   });
 }

@@ -11,6 +11,7 @@ common-privacy = Everything is computed in this browser. Nothing is uploaded.
 common-and-more = and { $count } more
 common-more-details = Details
 common-other-repairs = Steps for the other problems
+common-first = First: { $action }
 common-fields = Values for the commands
 common-to-steps = Go to the steps
 common-from-copy = From the snapshot.

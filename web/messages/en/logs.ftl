@@ -7,6 +7,7 @@ logs-reading = Reading logs (MiB)…
 logs-too-many = The selection has more than { $limit } files. Choose only the logs of the incident.
 
 logs-add = Add files…
+logs-remove = Leave out { $name }
 logs-export = Download the report
 logs-export-redacted = JSON without names
 logs-close = Close the logs

@@ -26,8 +26,8 @@ open-unknown-fields = This page ignored fields from a newer version: { $fields }
 
 open-restored = Your last cluster was restored. Select its title to open an example.
 open-not-read = Not used: { $files }. Open a file by itself to see why.
-open-tables-added = The pasted table was added to { $name }.
-open-tables-replaced = The pasted table has replaced { $name }, which describes the same groups or partitions. That is still under Recent in the title menu.
+open-tables-added = The table was added to { $name }.
+open-replaced = This has replaced { $name }, which is still under Recent in the title menu.
 open-secrets-omitted = Credentials and ACL files were left out, and are neither stored nor shared: { $files }.
 open-second-stored = A second cluster, “{ $title }”, is under Recent in the title menu.
 open-other-design = This document has another design: “{ $design }”. The previous one is under Recent in the title menu.
@@ -35,3 +35,4 @@ open-second-not-stored = This browser cannot store the second cluster, “{ $tit
 open-evicted = Removed from Recent to make room: { $titles }.
 open-not-stored = That cluster is no longer stored in this browser. Open its file or link again.
 open-storage-failed = This browser cannot store the cluster, so a reload would lose it. To keep it, choose Share, then Download HTML file.
+open-unknown = { $name } is nothing that this page reads. It reads logs, consumer settings, the output of Kafka's admin tools, snapshots of kaas, and scenarios.

@@ -15,6 +15,7 @@ plan-both = These steps in both systems
 plan-no-assignment = A plan needs a valid assignment.json
 plan-invalid = The plan was not calculated
 plan-step-error = Change { $number }: { $error }
+plan-batch-error = Enter a whole number of brokers at a time, 1 or more.
 plan-lead-restart = Rolling restart of { $title }, from assignment version { $version }.
 plan-lead = Planned changes to { $title }, from assignment version { $version }.
 plan-lead-restart-some = Restart of { $brokers } in { $title }, from assignment version { $version }.

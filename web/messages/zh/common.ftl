@@ -11,6 +11,7 @@ common-privacy = 所有计算都在本浏览器中完成，不会上传任何内
 common-and-more = 另有 { $count } 项
 common-more-details = 详情
 common-other-repairs = 其他问题的处理步骤
+common-first = 首先：{ $action }
 common-fields = 命令中的取值
 common-to-steps = 转到处理步骤
 common-from-copy = 来自快照。

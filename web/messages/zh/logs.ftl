@@ -7,6 +7,7 @@ logs-reading = 正在读取日志（MiB）…
 logs-too-many = 所选内容超过 { $limit } 个文件。请只选择与故障有关的日志。
 
 logs-add = 添加文件…
+logs-remove = 不使用 { $name }
 logs-export = 下载报告
 logs-export-redacted = JSON（隐去名称）
 logs-close = 关闭日志

@@ -26,8 +26,8 @@ open-unknown-fields = 本页面忽略了来自更新版本的字段：{ $fields 
 
 open-restored = 已恢复上次的集群。示例位于集群标题的菜单中。
 open-not-read = 未使用：{ $files }。单独打开某个文件即可看到原因。
-open-tables-added = 粘贴的表已添加到 { $name }。
-open-tables-replaced = 粘贴的表已替换 { $name }，因为两者描述相同的消费者组或分区。后者仍在标题菜单的“最近打开”中。
+open-tables-added = 该表已添加到 { $name }。
+open-replaced = 它已替换 { $name }，后者仍在标题菜单的“最近打开”中。
 open-secrets-omitted = 已略去凭据和 ACL 文件，它们不会被保存或分享：{ $files }。
 open-second-stored = 另一个集群“{ $title }”位于标题菜单的最近列表中。
 open-other-design = 此文档使用另一个设计：“{ $design }”。之前的文档在标题菜单的“最近打开”中。
@@ -35,3 +35,4 @@ open-second-not-stored = 本浏览器无法保存另一个集群“{ $title }”
 open-evicted = 为腾出空间，已从最近列表中移除：{ $titles }。
 open-not-stored = 本浏览器中已没有该集群。请重新打开它的文件或链接。
 open-storage-failed = 本浏览器无法保存该集群，刷新后会丢失。如需保留，请选择“分享”中的“下载 HTML 文件”。
+open-unknown = 本页面无法读取 { $name }。它可以读取日志、消费者设置、Kafka 管理工具的输出、kaas 的快照和场景。

@@ -15,6 +15,7 @@ plan-both = 这些步骤在两个系统中的结果
 plan-no-assignment = 制定计划需要有效的 assignment.json
 plan-invalid = 未能计算此计划
 plan-step-error = 变更 { $number }：{ $error }
+plan-batch-error = 请输入每批的 broker 数量，须为不小于 1 的整数。
 plan-lead-restart = 滚动重启 { $title }，从分配版本 { $version } 开始。
 plan-lead = 对 { $title } 的计划变更，从分配版本 { $version } 开始。
 plan-lead-restart-some = 重启 { $title } 中的 { $brokers }，从分配版本 { $version } 开始。

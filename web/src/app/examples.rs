@@ -1,5 +1,6 @@
 //! The examples in the document menu. Each opens just before its event, in the figure that shows it.
 
+use crate::tools::OpenedVolume;
 use orrery_session::{Edit, NewGroups, Systems};
 use serde::{Deserialize, Serialize};
 
@@ -137,8 +138,7 @@ impl Prepared {
 
 /// A volume with many kinds of faults.
 pub async fn sample_volume(task: &Task) -> TaskResult<Open> {
-    let archive = include_bytes!("../../examples/volume.tar");
-    match Input::of_bytes(archive, None, task).await? {
+    match Input::of_bytes(SAMPLE_VOLUME, None, task).await? {
         Input::Volume { name, files } => {
             let mut open = open_volume(name, files, task).await?;
             open.document = titled(&open.document, keys::EXAMPLE_VOLUME);
@@ -147,6 +147,15 @@ pub async fn sample_volume(task: &Task) -> TaskResult<Open> {
         _ => Err(t(keys::OPEN_NOT_A_VOLUME).into()),
     }
 }
+
+/// Whether it is the [`sample_volume`], which is no evidence about the user's cluster.
+pub fn is_sample(opened: &OpenedVolume) -> bool {
+    let assignment =
+        opened.text("assignment.json").filter(|text| opened.path().is_none() && !text.is_empty());
+    assignment.is_some_and(|text| String::from_utf8_lossy(SAMPLE_VOLUME).contains(text))
+}
+
+static SAMPLE_VOLUME: &[u8] = include_bytes!("../../examples/volume.tar");
 
 /// Five brokers, one dead and one draining. Older storage entries without a record refer to it.
 pub fn interrupted_restart() -> Result<Document, String> {

@@ -57,14 +57,19 @@ fn describe(error: TaskError) -> String {
 
 /// Reports the number of simulated steps to a task.
 pub struct StepCounter<'a> {
-    task: &'a Task,
+    task: Option<&'a Task>,
     steps: Cell<usize>,
 }
 
 impl<'a> StepCounter<'a> {
     pub fn new(task: &'a Task) -> Self {
         task.begin(keys::PLAN_SIMULATING);
-        Self { task, steps: Cell::new(0) }
+        Self { task: Some(task), steps: Cell::new(0) }
+    }
+
+    /// For work that a click must finish, as when it writes to the clipboard.
+    pub const fn uninterrupted() -> Self {
+        Self { task: None, steps: Cell::new(0) }
     }
 }
 
@@ -73,7 +78,10 @@ impl Progress for StepCounter<'_> {
 
     async fn step(&self) -> TaskResult<()> {
         self.steps.set(self.steps.get() + 1);
-        self.task.advance(self.steps.get(), 0).await
+        match self.task {
+            Some(task) => task.advance(self.steps.get(), 0).await,
+            None => Ok(()),
+        }
     }
 }
 

@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 
-use orrery_measure::answer::{Amount, Answer, Costs, Step, Tone, Urgency};
+use orrery_measure::answer::{Amount, Answer, Costs, Harm, Step, Tone, Urgency};
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
 use wasm_bindgen::JsCast;
@@ -11,7 +11,7 @@ use web_sys::{Element, HtmlElement};
 use yew::html::ChildrenProps;
 use yew::prelude::*;
 
-use crate::app::messages::{keys, t, tell};
+use crate::app::messages::{keys, say, t, tell};
 use crate::platform::dom;
 use crate::widgets::fold::{Fold, use_fold};
 pub use crate::widgets::steps::steps;
@@ -64,19 +64,20 @@ pub fn answer(
     heading: &'static str,
     Additions { figure, link, controls }: Additions<'_>,
 ) -> Html {
-    let reason = answer.unlisted_reason().map(|reason| text(answer, reason));
-    let codes = answer.unlisted_codes();
-    let [urgent, all] = [Step::is_shown, |step: &Step| !step.is_detail].map(|is_listed| {
-        let steps = Vec::from_iter(answer.steps.iter().filter(|step| is_listed(step)).cloned());
-        steps_under_headings(
-            &steps,
-            &answer.target,
-            answer.marks_code,
-            controls.unwrap_or(&|_| None),
-        )
+    let reason = answer.cause().map(|cause| text(answer, &cause));
+    let codes = answer.leading_harm().map(Harm::codes);
+    let controls = controls.unwrap_or(&|_| None);
+    // What the command adds on request is listed if the page has a control for it.
+    let is_listed =
+        |step: &&Step| !step.is_detail || step.command.as_ref().and_then(controls).is_some();
+    let listed = Vec::from_iter(answer.steps.iter().filter(is_listed));
+    let [urgent, all] = [false, true].map(|has_deferred| {
+        let steps = Vec::from_iter(
+            listed.iter().copied().filter(|step| has_deferred || !step.is_deferred).cloned(),
+        );
+        steps_under_headings(&steps, &answer.target, answer.marks_code, controls)
     });
-    let first_other =
-        answer.steps.iter().filter(|step| !step.is_detail).position(|step| step.is_deferred);
+    let first_other = listed.iter().position(|step| step.is_deferred);
     let is_long = answer.harms.len() > FEW_HARMS;
     let figure = html! { <div class="stack answer-figure" aria-live="off">{ figure }</div> };
     html! {
@@ -86,7 +87,7 @@ pub fn answer(
             }
             { conclusion(answer, heading) }
             if let Some(first) = answer.first_action() {
-                <p class="answer-first">{ tell(&first) }</p>
+                <p class="answer-first">{ say(keys::COMMON_FIRST).arg("action", tell(&first)).text() }</p>
             }
             if reason.is_some() || codes.is_some() {
                 <p>
@@ -183,11 +184,11 @@ pub fn conclusion(answer: &Answer, heading: &'static str) -> Html {
     html! { <@{heading} class="answer-conclusion">{ icon }{ text(answer, &answer.conclusion) }if heading == "h1" { { exported(answer) } }</@> }
 }
 
-/// Each kind of harm with its facts and codes, by urgency.
+/// Each further harm with its facts and codes, by urgency.
 fn harms(answer: &Answer) -> Html {
     html! {
-        for (heading, harms) in answer.listed_harms() {
-            if let Some(heading) = heading { <p class="answer-group">{ tell(&heading) }</p> }
+        for (heading, harms) in answer.other_harms() {
+            <p class="answer-group">{ tell(&heading) }</p>
             <ul class="answer-harms">
                 for harm in harms {
                     <li>

@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use orrery_model::base::doc::Block;
 use orrery_model::kaas::movement::Move;
 use yew::prelude::*;
 
@@ -61,12 +60,6 @@ impl Listing {
                 <p class="row">{ more(self.count) }<button type="button" class="btn small" onclick={move |_| all.download()}>{ say(keys::PLAN_DOWNLOAD).arg("format", self.file).text() }</button></p>
             </>
         }
-    }
-
-    pub fn blocks(&self) -> Vec<Block> {
-        let table = Block::table(self.columns.iter().copied().map(t), self.rows().take(ROWS_MAX));
-        let more = (self.count > ROWS_MAX).then(|| Block::line(more(self.count), None));
-        orrery_model::base::doc::section(self.title.clone(), [table].into_iter().chain(more))
     }
 
     fn download(&self) {

@@ -1,7 +1,6 @@
 //! Lays out the steps of a remedy. A condition and a warning stand before the action, and a note and the command after it.
 
 use orrery_measure::answer::{Command, Entered, Fields, Step, Target, Tone, sections, then};
-use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 use yew::prelude::*;
@@ -15,7 +14,7 @@ use crate::widgets::ui;
 /// The control with which the page does the work of a command, if it has one.
 pub type Controls<'a> = &'a dyn Fn(&Command) -> Option<Html>;
 
-/// The steps with their commands, below the fields that fill those in.
+/// The steps with their commands, and the fields that fill those in.
 pub fn steps(steps: &[Step], target: &Target, marks_code: bool) -> Html {
     html! { if !steps.is_empty() { <Steps steps={steps.to_vec()} target={target.clone()} {marks_code} /> } }
 }
@@ -48,26 +47,21 @@ struct StepsProps {
 /// component and removes the node after it.
 #[component]
 fn Steps(props: &StepsProps) -> Html {
-    let (entered, mut of_cluster) = (use_entered(), Fields::new());
+    let (entered, mut asked) = (use_entered(), Fields::new());
     let all = sections(&props.steps);
     let numbered = all.iter().flat_map(|section| &section.steps);
     let items = numbered.enumerate().map(|(index, (number, step))| {
         let control = props.controls.get(index).cloned().flatten();
-        let (body, fields) = item(step, *number, props, &entered, control);
-        of_cluster.extend(fields);
-        body
+        item(step, *number, props, (&entered, &mut asked), control)
     });
     let mut items = Vec::from_iter(items).into_iter();
     let mut commands = props.steps.iter().filter_map(|step| step.command.as_ref());
     let runs_orrery = commands.any(|command| command.text(&props.target).contains("kaas-orrery "));
-    // The fields for the cluster stand once, below the first heading.
-    let mut first_fields = Some(fields::row(of_cluster));
     let has_choice = props.steps.iter().any(|step| step.is_alternative);
     let sections = all.iter().map(|section| {
         html! {
             <>
                 if props.has_headings { <h2 class="answer-label">{ tell(&section.heading) }</h2> } else if has_choice { <p class="answer-label">{ tell(&section.heading) }</p> }
-                { first_fields.take() }
                 <ol class="answer-steps">{ for items.by_ref().take(section.steps.len()) }</ol>
             </>
         }
@@ -75,14 +69,14 @@ fn Steps(props: &StepsProps) -> Html {
     html! { <div class="answer-remedy" aria-live="off" tabindex="-1">{ for sections }if runs_orrery { <p class="hint">{ t(keys::COMMON_INSTALL_HINT) }</p> }</div> }
 }
 
-/// One step, and the fields of its commands that lead to the cluster.
+/// One step with the fields of its commands. A field for the cluster stands only at the first step that needs it.
 fn item(
     step: &Step,
     number: Option<usize>,
     props: &StepsProps,
-    entered: &Entered,
+    (entered, asked): (&Entered, &mut Fields),
     control: Option<Html>,
-) -> (Html, Fields) {
+) -> Html {
     let (mut fields, mut buttons) = (Fields::new(), Vec::new());
     let mut text = |parts: &[Message]| {
         let mut text = tell(&parts.iter().cloned().reduce(then)?);
@@ -110,9 +104,11 @@ fn item(
         fields.extend(command.fields);
         ui::command(&command.text)
     });
-    let of_cluster = fields.extract_if(.., |variable, _| variable.is_of_cluster()).into_map();
+    fields.retain(|variable, _| !(variable.is_of_cluster() && asked.contains_key(variable)));
+    // A command behind a control is folded, and so are its fields.
+    asked.extend(fields.clone().into_iter().filter(|_| control.is_none()));
     let command = html! { <>{ fields::row(fields) }{ command }</> };
-    let item = html! {
+    html! {
         <li value={number.map(|number| number.to_string())}>
             if let Some(condition) = condition { <p class="answer-caveat">{ condition }</p> }
             if let Some(warning) = warning { <p class="step-warning">{ tone_icon(Tone::Warning) }{ warning }</p> }
@@ -125,8 +121,7 @@ fn item(
                 }
             </div>
         </li>
-    };
-    (item, of_cluster)
+    }
 }
 
 /// The groups that the text only counts.

@@ -4,7 +4,7 @@ use orrery_model::base::doc::{Block, Fact, Style, apart};
 use orrery_model::base::markdown;
 use orrery_model::base::messages::{Locale, Message};
 
-use super::{Answer, Layout, Step, Target, Tone, sections, then, variables};
+use super::{Answer, Harm, Layout, Step, Target, Tone, sections, then, variables};
 use crate::keys;
 
 /// Unless all is wanted, a step lists this many groups.
@@ -32,6 +32,17 @@ impl Answer {
     /// `source` names the input.
     #[must_use]
     pub fn blocks(&self, layout: Layout, source: Option<&str>) -> Vec<Block> {
+        self.blocks_around(Vec::new(), layout, source)
+    }
+
+    /// Like [`Self::blocks`], with a command's own table before the steps.
+    #[must_use]
+    pub fn blocks_around(
+        &self,
+        table: Vec<Block>,
+        layout: Layout,
+        source: Option<&str>,
+    ) -> Vec<Block> {
         let say = |message: &Message, tone| {
             paragraph(message.text_in(layout.locale), tone, self.marks_code)
         };
@@ -40,6 +51,7 @@ impl Answer {
         let mut blocks = self.opening(layout, source);
         let (opening, mut costs) = (blocks.len(), self.cost_blocks(layout));
         blocks.extend(self.harm_blocks(layout));
+        blocks.extend(table);
         if !self.costs.is_avoidable {
             blocks.append(&mut costs);
         }
@@ -67,24 +79,29 @@ impl Answer {
         blocks
     }
 
-    fn opening(&self, layout: Layout, source: Option<&str>) -> Vec<Block> {
-        let mut title = self.conclusion.clone();
-        if let Some(urgency) = self.urgency {
-            title = Message::new(keys::SUMMARY_URGENT)
+    /// The urgency and the conclusion.
+    #[must_use]
+    pub fn first_line(&self) -> Message {
+        self.urgency.iter().fold(self.conclusion.clone(), |conclusion, urgency| {
+            Message::new(keys::SUMMARY_URGENT)
                 .with("urgency", vec![urgency.describe().1])
-                .with("conclusion", vec![title]);
-        }
+                .with("conclusion", vec![conclusion])
+        })
+    }
+
+    fn opening(&self, layout: Layout, source: Option<&str>) -> Vec<Block> {
+        let mut title = self.first_line();
         if let Some(source) = source {
             title =
                 Message::new(keys::ANALYZE_TITLE).with("verdict", vec![title]).with("path", source);
         }
-        let reason = self.unlisted_reason().map(|reason| reason.text_in(layout.locale));
-        let rest = reason
+        let cause = self.cause().map(|cause| cause.text_in(layout.locale));
+        let rest = cause
             .into_iter()
-            .chain(self.unlisted_codes())
-            .reduce(|reason, codes| reason + " " + &codes);
+            .chain(self.leading_harm().map(Harm::codes))
+            .reduce(|cause, codes| cause + " " + &codes);
         let mut blocks = vec![Block::title(layout.say(title), self.tone.style())];
-        blocks.extend(self.first_action().map(|action| layout.line(action, Style::Strong)));
+
         blocks.extend(rest.map(|rest| paragraph(rest, None, self.marks_code)));
         blocks.extend(self.release_note().map(|note| layout.line(note, Style::Dim)));
         blocks
@@ -92,8 +109,8 @@ impl Answer {
 
     fn harm_blocks(&self, layout: Layout) -> Vec<Block> {
         let mut blocks = Vec::new();
-        for (heading, harms) in self.listed_harms() {
-            blocks.push(heading.map_or(Block::Gap, |name| Block::heading(layout.say(name), None)));
+        for (heading, harms) in self.other_harms() {
+            blocks.push(Block::heading(layout.say(heading), None));
             let rows = harms.iter().map(|harm| {
                 let mut texts =
                     Vec::from_iter(harm.facts.iter().map(|fact| fact.text_in(layout.locale)));

@@ -4,7 +4,7 @@
 
 mod blocks;
 mod command;
-mod compose;
+
 mod costs;
 mod diagnosed;
 mod exec;
@@ -26,7 +26,7 @@ use serde::Serialize;
 use crate::keys;
 
 pub use self::command::{Assigned, Command, Fix, ResetTo, System};
-pub use self::compose::in_order_of_repair;
+
 pub use self::costs::{Amount, Cost, Costs, value};
 pub use self::diagnosed::Diagnosed;
 pub use self::exec::{BESIDE_BROKER, SECRET_LINES, exec_function};
@@ -51,16 +51,17 @@ pub struct Answer {
     pub tone: Tone,
     /// Whether to act, for input from a real cluster.
     pub urgency: Option<Urgency>,
-    /// Whether the urgency is the result of a gate.
-    pub is_of_gate: bool,
+
     /// The worst effect on consumers, without a full stop. In a comparison: the worse side.
     pub conclusion: Message,
-    /// One sentence on why.
+    /// Why, apart from the facts of the leading harm. [`Self::cause`] has both.
     pub reason: Option<Message>,
     /// The release of kaas that was simulated.
     pub release: Option<Version>,
     /// Every kind of harm in a real cluster or a plan, in the order of repair. A simulation has only costs.
     pub harms: Vec<Harm>,
+    /// The index of the harm that the conclusion states.
+    pub lead: Option<usize>,
     /// The result of a comparison, for scripts.
     pub worse: Option<Worse>,
     /// A few figures, with a column per run.
@@ -101,11 +102,12 @@ impl Answer {
         Self {
             tone,
             urgency: None,
-            is_of_gate: false,
+
             conclusion: conclusion.into(),
             reason: None,
             release: None,
             harms: Vec::new(),
+            lead: None,
             worse: None,
             costs: Costs::default(),
             steps: Vec::new(),
@@ -127,6 +129,29 @@ impl Answer {
     #[must_use]
     pub fn release_note(&self) -> Option<Message> {
         Some(Message::new(keys::ANSWER_RELEASE).with("version", self.release?.as_str()))
+    }
+
+    /// The conclusion, the harms and the most urgent repair, which is as much as a slide has room for.
+    #[must_use]
+    pub fn essentials(&self) -> Self {
+        let mut answer = self.clone();
+        answer.steps.retain(|step| step.is_shown() && !step.is_alternative);
+        (answer.limits, answer.notes, answer.costs) = Default::default();
+        answer
+    }
+
+    /// Adds a step at the end, unless the answer has it already.
+    pub fn advise(&mut self, step: Step) {
+        if !step.is_among(&self.steps) {
+            self.steps.push(step);
+        }
+    }
+
+    /// The action of step 1 and its condition. `None` unless that begins a repair.
+    #[must_use]
+    pub fn first_action(&self) -> Option<Message> {
+        let first = self.steps.first().filter(|step| step.heading.is_some() && !step.is_routine)?;
+        Some(first.condition.clone().into_iter().fold(first.action.clone(), then))
     }
 
     /// Replaces the conclusion. The former one then begins the reason.

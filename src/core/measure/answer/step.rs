@@ -171,6 +171,15 @@ impl Step {
         !self.is_detail && !self.is_deferred
     }
 
+    /// Whether another step has the same command or, without one, the same text.
+    #[must_use]
+    pub fn is_among(&self, others: &[Self]) -> bool {
+        others.iter().any(|other| match self.command {
+            Some(_) => other.command == self.command,
+            None => other.action == self.action,
+        })
+    }
+
     /// The groups that a layout lists below the text.
     #[must_use]
     pub fn listed_groups(&self) -> &[String] {

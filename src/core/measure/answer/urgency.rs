@@ -6,7 +6,7 @@ use super::Tone;
 use crate::keys;
 
 /// The urgencies of harms come first, with the highest at the top. Those of plans and rollouts follow.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub enum Urgency {
     /// A plan would cause the harm.
     Foreseen,

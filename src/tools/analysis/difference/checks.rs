@@ -1,12 +1,12 @@
 //! Checks the conditions `lost`, `reset`, `stalled` and `slow`. None passes for lack of data.
 
 use orrery_input::tables::Tables;
-use orrery_measure::answer::GateStatus;
+use orrery_measure::answer::{GateStatus, sentence};
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::{Key, Message};
 
-use super::advice::trend;
 use super::conditions::TrendConditions;
+use super::trends;
 use crate::detectors::changes::TableFacts;
 use crate::evidence::LAG_MIN;
 use crate::evidence::changes::DiffGaps;
@@ -80,7 +80,7 @@ impl Checked {
             checked.problems.push(Problem::of(
                 registry::NOT_COMPARED,
                 Standing::Unknown,
-                trend::headline(groups, facts.changes.reversed),
+                trends::headline(groups, facts.changes.reversed),
             ));
         }
         let checks_offsets = conditions.fails_on_loss || conditions.fails_on(Trend::Reset);
@@ -90,8 +90,10 @@ impl Checked {
         for &trend in conditions.trends.iter().filter(|trend| **trend != Trend::Reset) {
             let failing = groups.iter().filter(|group| has_trend(group, trend));
             let kind = if trend == Trend::Slow { registry::SLOW } else { registry::STALLED };
+            let why =
+                failing.clone().find(|group| !ignore.covers(&Subject::of_group(&group.id, kind)));
             let failing = checked.blame(failing.map(|group| &group.id).collect(), kind, ignore);
-            checked.fail(kind, trend.as_ref(), failing);
+            checked.fail(kind, trend.as_ref(), failing, why.map(trends::text));
         }
         let mut undecided = Vec::new();
         if conditions.needs_lag() {
@@ -140,7 +142,7 @@ impl Checked {
             [&offsets.lost, &offsets.reset].map(|changes| listed_groups(groups_of(changes)));
         self.doubt(keys::OFFSETS_DIFF_NOT_COMPARED, listed_groups(&offsets.not_compared));
         match self.conditions.fails_on_loss {
-            true => self.fail(registry::OFFSET_LOST, "lost", lost),
+            true => self.fail(registry::OFFSET_LOST, "lost", lost, None),
             // Offsets that are gone may have moved back first.
             false => self.doubt(keys::GATE_OFFSETS_GONE, lost),
         }
@@ -148,7 +150,7 @@ impl Checked {
             by_topic(&offsets.lost).map(|(change, _)| change.subject(registry::OFFSET_LOST)),
         );
         if self.conditions.fails_on(Trend::Reset) {
-            self.fail(registry::OFFSET_RESET, Trend::Reset.as_ref(), reset);
+            self.fail(registry::OFFSET_RESET, Trend::Reset.as_ref(), reset, None);
             self.culprits.extend(
                 by_topic(&offsets.reset).map(|(change, _)| change.subject(registry::OFFSET_RESET)),
             );
@@ -158,11 +160,19 @@ impl Checked {
         );
     }
 
-    fn fail(&mut self, kind: &'static Kind, condition: &str, groups: Option<String>) {
-        let problem = Problem::of(kind, Standing::Worse, keys::GATE_TREND).with("trend", condition);
-        self.problems.extend(
-            groups.map(|groups| problem.with("items", groups).headed(keys::DIFF_GATE_FAILED)),
-        );
+    fn fail(
+        &mut self,
+        kind: &'static Kind,
+        condition: &str,
+        groups: Option<String>,
+        why: Option<Message>,
+    ) {
+        let Some(groups) = groups else { return };
+        let headline =
+            Message::new(keys::DIFF_GATE_FAILED).with("trend", condition).with("items", groups);
+        let problem =
+            Problem::of(kind, Standing::Worse, why.unwrap_or_else(|| sentence(headline.clone())));
+        self.problems.push(problem.headed_by(headline));
     }
 
     fn doubt(&mut self, key: Key, groups: Option<String>) {

@@ -1,18 +1,20 @@
 //! Compares two snapshots of a cluster.
 //!
-//! [`Compared::of`] finds what changed (`evidence`), runs the `detectors` on that, and has the `judge` decide. The answer
-//! (`advice`) is derived from its result, without the snapshots. The conditions other than `worse` are in `checks.rs`.
+//! [`Compared::of`] finds what changed (`evidence`), runs the `detectors` on that, and has the `judge` decide. The composer
+//! gets its result (`situation.rs`), without the snapshots. The conditions other than `worse` are in `checks.rs`.
 
-pub(crate) mod advice;
 mod checks;
 pub(crate) mod conditions;
 mod judgement;
 pub mod overview;
+mod restoration;
 mod restore;
+mod situation;
 mod tables;
 mod trends;
 mod volumes;
 
+use crate::compose::Situation;
 use orrery_measure::answer::{Answer, Target};
 use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Message;
@@ -41,14 +43,10 @@ pub struct Request {
     /// The exemptions. A redacted comparison has none.
     pub ignore: Ignore,
     pub is_redacted: bool,
-    /// Whether the caller asks its user for a missing time, so that the answer names no option for it.
-    pub asks_for_times: bool,
     /// What the commands of the answer are written for.
     pub target: Target,
     /// Where the caller writes the files of the [`Restore`], if it does.
     pub restore_directory: Option<String>,
-    /// Whether the answer is part of another, which has the gate.
-    pub lists_only_harms: bool,
 }
 
 impl Request {
@@ -100,10 +98,15 @@ impl Compared {
         })
     }
 
+    #[must_use]
     pub fn answer(&self) -> Answer {
+        self.situation().compose()
+    }
+
+    pub(crate) fn situation(&self) -> Situation {
         match self {
-            Self::Volumes(compared) => compared.answer(),
-            Self::Tables(compared) => compared.answer(),
+            Self::Volumes(compared) => compared.situation(),
+            Self::Tables(compared) => compared.situation(),
         }
     }
 
@@ -147,22 +150,18 @@ impl Compared {
         self.judgement().take().and_then(|judgement| judgement.worse).unwrap_or_default()
     }
 
-    /// The answer about those new or suspected problems that `is_wanted`, without a gate. `None` if there are none.
+    /// Those new or suspected problems that `is_wanted`, for an answer that has more evidence. `None` if there are none.
     pub fn harms(
         evidence: Evidence<'_>,
         target: Target,
         is_wanted: impl Fn(&Problem) -> bool,
-    ) -> Option<Answer> {
-        let request = Request {
-            conditions: Some(TrendConditions::ONLY_WORSE),
-            target,
-            lists_only_harms: true,
-            ..Request::default()
-        };
+    ) -> Option<Situation> {
+        let request =
+            Request { conditions: Some(TrendConditions::ONLY_WORSE), target, ..Request::default() };
         let mut compared = Self::of(evidence, request).ok()?;
-        let worse = compared.judgement().as_mut()?.worse.as_mut()?;
-        worse.problems.retain(|one| one.standing <= Standing::Unknown && is_wanted(one));
-        worse.coverage.missing.clear();
-        (!worse.problems.is_empty()).then(|| compared.answer())
+        compared.retain(|one| one.standing <= Standing::Unknown && is_wanted(one));
+        let mut own = compared.situation();
+        own.problems.append(&mut own.others);
+        (!own.problems.is_empty()).then_some(own)
     }
 }

@@ -1,23 +1,25 @@
 //! Takes two sets of Apache Kafka's admin tables through the stages of a comparison.
 
+use crate::registry::STALLED;
 use orrery_input::copy::Extras;
 use orrery_input::tables::Tables;
-use orrery_measure::answer::Answer;
 use orrery_model::base::messages::Message;
 use orrery_model::base::sort::Sort;
 
-use super::advice::harms::Incident;
 use super::checks::Checked;
-use super::{Judgement, OffsetDiff, OffsetHistory, Request, Restore, advice};
+use super::situation::Incident;
+use super::{Judgement, OffsetDiff, OffsetHistory, Request, Restore, trends};
+use crate::compose::{Situation, Word};
 use crate::detectors::changes::{Consumption, Inputs, Regressions, TableFacts};
 use crate::detectors::kafka::{Input, replication};
 use crate::evidence::changes::tables::TableChanges;
 use crate::evidence::changes::topics::require_same_cluster;
-use crate::evidence::changes::trend::GroupLag;
+use crate::evidence::changes::trend::{GroupLag, Trend};
 use crate::evidence::replicas::Replicas;
 use crate::evidence::{Evidence, Snapshot};
 use crate::ignore::Ignore;
 use crate::{detectors, keys};
+use orrery_measure::answer::GateStatus;
 
 /// The comparison of two sets of tables, without what is exempt.
 pub struct ComparedTables {
@@ -90,10 +92,7 @@ impl ComparedTables {
         let judged @ [judged_before, _] = filtered.each_ref().map(|tables| &**tables);
 
         let (changes, mut groups) = TableChanges::of(judged, interval_ms, |pair| {
-            (
-                GroupLag::of(pair),
-                Consumption::of(pair, earlier.map(|(tables, _)| tables), request.asks_for_times),
-            )
+            (GroupLag::of(pair), Consumption::of(pair, earlier.map(|(tables, _)| tables)))
         });
         groups.order_by_key(|(group, _)| group.rank());
         let (groups, consumption): (Vec<_>, Vec<_>) = groups.into_iter().unzip();
@@ -155,22 +154,39 @@ impl ComparedTables {
         Ok(Self { changes, groups, offsets, restore, judgement, unjudged, request })
     }
 
-    /// The answer.
-    #[must_use]
-    pub fn answer(&self) -> Answer {
-        let judgement = self.judgement.as_ref();
-        let (judged, none) = (judgement.and_then(|one| one.worse.as_ref()), Regressions::default());
+    pub(super) fn situation(&self) -> Situation {
+        let mut described = Situation::new(
+            Word::Nothing,
+            GateStatus::Passed,
+            trends::headline(&self.groups, self.changes.reversed),
+        );
+        let mut texts = self
+            .groups
+            .iter()
+            .filter(|group| self.groups.len() == 1 || group.trend() != Trend::CaughtUp)
+            .map(trends::text);
+        described.coverage.read.extend(texts.next());
+        described.coverage.missing = self.changes.gaps.labelled();
+        described.own.notes.extend(texts);
+        described.own.limits.extend(trends::caveat(&self.groups));
+        if self.judgement.is_none()
+            && self.groups.first().is_some_and(|worst| worst.trend() == Trend::Stalled)
+        {
+            described.own.steps = STALLED
+                .step_templates()
+                .into_iter()
+                .map(|step| step.under(STALLED.repair()))
+                .collect();
+        }
         let incident = Incident {
-            worse: judged.or(self.unjudged.as_ref()).unwrap_or(&none),
+            request: &self.request,
+            judgement: self.judgement.as_ref(),
+            unjudged: self.unjudged.as_ref(),
             offsets: Some(&self.offsets),
-            has_moves: !self.changes.moved.is_empty(),
             restore: &self.restore,
-            restore_steps: advice::restore::steps(&self.restore, &self.request, false),
+            has_changed_pods: false,
+            moves_beside_losses: None,
         };
-        advice::answer(&incident, judgement, &self.request, |checked| {
-            let restore = incident.restore_steps.clone();
-            advice::tables::answer(&self.changes, &self.groups, &self.offsets, checked, restore)
-        })
-        .at(self.request.target.clone())
+        incident.situation(described)
     }
 }

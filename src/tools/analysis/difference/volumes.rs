@@ -1,19 +1,31 @@
 //! Takes two snapshots of a kaas volume through the stages of a comparison.
 
+use orrery_measure::answer::{Tone, sentence};
 use std::rc::Rc;
 
 use orrery_input::volume::Volume;
-use orrery_measure::answer::Answer;
 use orrery_model::base::time::WallTime;
 
-use super::advice::harms::Incident;
 use super::checks::Checked;
-use super::{Judgement, OffsetDiff, OffsetHistory, Request, Restore, advice};
-use crate::detectors::changes::{Inputs, Regressions, Wording};
+use super::situation::Incident;
+use super::{Judgement, OffsetDiff, OffsetHistory, Request, Restore};
+use crate::compose::{Situation, Word};
+use crate::detectors::changes::{Inputs, Regressions};
 use crate::evidence::Evidence;
+use crate::evidence::changes::offsets::groups_of;
 use crate::evidence::changes::reading::unread_files;
 use crate::evidence::changes::volumes::{LazyDiff, is_older};
+use crate::keys;
 use crate::redact::Redaction;
+use crate::remedy::Remedy;
+use crate::wording::listed_groups;
+use orrery_measure::answer::GateStatus;
+use orrery_measure::plan::causes::causes;
+use orrery_model::base::cast::{u32_of, u64_of};
+use orrery_model::base::messages::Message;
+
+/// With more moves than this, the answer gives no causes, because each move would have to be built.
+const EXPLAINED_MOVES_MAX: usize = 50_000;
 
 /// The comparison of two volumes, without what is exempt.
 pub struct ComparedVolumes {
@@ -79,7 +91,7 @@ impl ComparedVolumes {
             history,
             now,
             &mut request.ignore,
-            Wording { is_redacted: request.is_redacted, asks_for_times: request.asks_for_times },
+            request.is_redacted,
         );
         worse.seem_unrelated = evidence.before.seems_unrelated_to(evidence.after);
         let redaction = request.is_redacted.then(|| {
@@ -127,27 +139,76 @@ impl ComparedVolumes {
         }
     }
 
-    /// The answer. It never counts created and deleted groups among the moves.
-    #[must_use]
-    pub fn answer(&self) -> Answer {
-        let (offsets, redaction) = (self.offsets.as_ref(), self.redaction.as_deref());
-        let judgement = self.judgement.as_ref();
-        let (judged, none) = (judgement.and_then(|one| one.worse.as_ref()), Regressions::default());
+    pub(super) fn situation(&self) -> Situation {
         let incident = Incident {
-            worse: judged.or(self.unjudged.as_ref()).unwrap_or(&none),
-            offsets,
-            has_moves: !self.diff.without_created_and_deleted().1.is_empty(),
+            request: &self.request,
+            judgement: self.judgement.as_ref(),
+            unjudged: self.unjudged.as_ref(),
+            offsets: self.offsets.as_ref(),
             restore: &self.restore,
-            restore_steps: advice::restore::steps(
-                &self.restore,
-                &self.request,
-                self.has_changed_pods,
-            ),
+            has_changed_pods: self.has_changed_pods,
+            moves_beside_losses: self.moves_beside_losses(),
         };
-        advice::answer(&incident, judgement, &self.request, |checked| {
-            let restore = incident.restore_steps.clone();
-            advice::volumes::answer(&self.diff, offsets, checked, redaction, restore)
-        })
-        .at(self.request.target.clone())
+        incident.situation(self.described())
+    }
+
+    /// How many groups have moved, and why. Those that were created or deleted do not count.
+    fn described(&self) -> Situation {
+        let mut own =
+            Situation::new(Word::Nothing, GateStatus::Passed, keys::OFFSETS_DIFF_REVERSED);
+        own.coverage.missing = self.diff.gaps.labelled();
+        let Some(offsets) = &self.offsets else {
+            own.own.steps.push(Remedy::SwapCopies.step());
+            own.own.tone = Tone::Warning;
+            return own;
+        };
+        let unknown = listed_groups(&offsets.not_compared)
+            .map(|ids| Message::new(keys::OFFSETS_DIFF_NOT_COMPARED).with("items", ids));
+        own.coverage.missing.extend(unknown);
+        let kept = Message::new(keys::OFFSETS_DIFF_KEPT).with("count", offsets.compared);
+        if self.diff.is_offsets_only {
+            own.own.conclusion = kept;
+            own.own.limits.push(keys::DIFF_OFFSETS_ONLY.into());
+            return own;
+        }
+        let (groups, moved) = self.diff.without_created_and_deleted();
+        let key = if self.diff.gaps.is_empty() {
+            keys::DIFF_ANSWER_MOVED
+        } else {
+            keys::DIFF_ANSWER_PARTIAL
+        };
+        own.own.conclusion =
+            Message::new(key).with("moved", u32_of(moved.len())).with("groups", groups);
+        let explained =
+            moved.iter().filter(|_| moved.len() <= EXPLAINED_MOVES_MAX).filter_map(|id| {
+                let mut moved = self.diff.move_of(id)?;
+                self.redaction
+                    .iter()
+                    .for_each(|redaction| redaction.moves(std::slice::from_mut(&mut moved)));
+                Some(moved)
+            });
+        let mut causes = causes(explained).into_iter();
+        own.coverage.read.extend(causes.next());
+        own.coverage
+            .read
+            .extend((offsets.lost.is_empty() && offsets.reset.is_empty()).then(|| sentence(kept)));
+        own.own.notes.extend(causes);
+        own
+    }
+
+    /// Two snapshots cannot prove that a move has caused a loss.
+    fn moves_beside_losses(&self) -> Option<Message> {
+        let lost = &self.offsets.as_ref().filter(|_| self.redaction.is_none())?.lost;
+        let mut moves = groups_of(lost)
+            .filter_map(|id| self.diff.move_of(&id.into()))
+            .filter(|moved| moved.from.is_some() && moved.to.is_some());
+        let first = moves.next()?;
+        Some(
+            Message::new(keys::DIFF_REASON_MOVED)
+                .with("group", &*first.group_id)
+                .with("from", first.from.as_deref()?)
+                .with("to", first.to.as_deref()?)
+                .with("count", u64_of(moves.count())),
+        )
     }
 }

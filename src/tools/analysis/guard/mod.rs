@@ -5,7 +5,7 @@
 //! | Prepare | The cluster is ready, no kaas group that would move is committing, and each group's pace is known or 300 s have passed; see `preparation` and `moving` |
 //! | Run | The command has exited |
 //! | Settle | The `StatefulSet` has finished, and brokers, replicas and groups are back; see `recovery` |
-//! | Judge | `verdict` decides on the `record` of all snapshots, and `outcome` puts that into words |
+//! | Judge | `verdict` decides on the `record` of all snapshots, and `ending` gives that to the composer |
 //!
 //! The step passes, with exit code 0, only if all of these hold:
 //!
@@ -23,10 +23,10 @@
 
 mod awaited;
 mod copy;
+mod ending;
 mod exposure;
 mod groups;
 mod moving;
-mod outcome;
 mod preparation;
 mod record;
 mod recovery;
@@ -55,7 +55,7 @@ use crate::problem::{Problem, Standing};
 use crate::registry;
 
 pub use self::copy::Contents;
-pub use self::outcome::GuardResult;
+pub use self::ending::GuardResult;
 
 /// The time between the starts of two snapshots. A consumer of kaas replaces an erased offset within seconds.
 const KAAS_PERIOD_MS: u64 = 1_000;

@@ -138,7 +138,7 @@ fn patience(copy: &ClusterCopy, blocking: &Regressions) -> Vec<(Subject, u64)> {
     let mut all = Vec::from_iter(others.then(|| (Subject::default(), COMMIT_MS_MAX)));
     for problem in &blocking.problems {
         let patience_ms = match (&problem.detail, problem.broker()) {
-            _ if problem.is_finding && problem.needs_repair() => {
+            _ if problem.has_file() && problem.needs_repair() => {
                 copy.volume().map_or(0, |_| COMMIT_MS)
             }
             (Detail::Halted | Detail::CutReplicas, _) => 0,
@@ -182,7 +182,7 @@ fn distorts_paces(blocking: &Regressions) -> bool {
     let has_only_findings = blocking
         .problems
         .iter()
-        .all(|problem| problem.is_finding || problem.kind == registry::PARTITION_STOPPED);
+        .all(|problem| problem.has_file() || problem.kind == registry::PARTITION_STOPPED);
     has_outage(blocking) || blocking.lacks_input() || !has_only_findings
 }
 

@@ -1,4 +1,4 @@
-//! Decides when the guard stops waiting after the step. Whether the step then passes is decided in [`outcome`](super::outcome).
+//! Decides when the guard stops waiting after the step. Whether the step then passes is decided in [`verdict`](super::verdict).
 //!
 //! [`Recovery::record`] notes each snapshot. [`Recovery::awaited`] changes nothing, and takes the first rule that applies:
 //!

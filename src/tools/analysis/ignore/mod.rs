@@ -242,6 +242,11 @@ impl Ignore {
     /// Adds what was ignored, and the entries that matched nothing.
     #[must_use]
     pub fn noted(&self, mut answer: Answer) -> Answer {
+        answer.limits.extend(self.limits());
+        answer
+    }
+
+    pub(crate) fn limits(&self) -> Vec<Message> {
         let ignored = self.ignored();
         let matches = ignored.iter().flat_map(|ignored| &ignored.matches).into_set();
         // A group's topic is not listed beside its exempt problem.
@@ -260,8 +265,7 @@ impl Ignore {
             Message::new(keys::IGNORE_UNUSED)
                 .naming("items", listed(unused.map(|entry| word(&entry.text)))),
         ];
-        answer.limits.extend(limits.into_iter().flatten());
-        answer
+        limits.into_iter().flatten().collect()
     }
 }
 
@@ -311,7 +315,8 @@ fn options_for(subjects: &[Subject], count_max: usize) -> Option<(String, usize)
     (!all.is_empty()).then(|| (options.join(" "), more))
 }
 
-fn acceptance(
+/// The options that would accept these subjects.
+pub(crate) fn acceptance(
     subjects: &[Subject],
     is_alternative: bool,
     is_detail: bool,
@@ -348,23 +353,6 @@ pub(crate) fn check_accepting(system: System, subjects: &[Subject]) -> Option<Re
         .iter()
         .filter_map(|subject| Some((subject.get(Field::Code)?, std::slice::from_ref(subject))));
     Some(Remedy::CheckAccepting { system, options, problems: by_code(codes).join("; ") })
-}
-
-/// Ends the steps with the options that would accept these subjects.
-#[must_use]
-pub fn accepting(mut answer: Answer, subjects: &[Subject]) -> Answer {
-    let remedy = acceptance(subjects, !answer.steps.is_empty(), false);
-    remedy.inspect(|remedy| answer.advise(remedy.step()));
-    answer
-}
-
-/// Like [`accepting`], for a gate that cannot tell. The options would hide a harm that more evidence can show,
-/// so they are given only on request.
-#[must_use]
-pub fn accepting_on_request(mut answer: Answer, subjects: &[Subject]) -> Answer {
-    let remedy = acceptance(subjects, !answer.steps.is_empty(), true);
-    remedy.inspect(|remedy| answer.advise(remedy.step()));
-    answer
 }
 
 fn word(entry: &str) -> String {

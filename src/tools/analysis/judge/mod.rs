@@ -89,7 +89,7 @@ impl Condition {
         let kind = problem.kind;
         let (is_violated, may_be_violated) = match self {
             Self::Urgent => (problem.harm().urgency == Urgency::ActNow, false),
-            Self::Severity(lowest) => (problem.is_finding && kind.severity <= lowest, false),
+            Self::Severity(lowest) => (problem.has_file() && kind.severity <= lowest, false),
             Self::Unhealthy => {
                 (kind.severity != Severity::Info, kind.heading.is_some() || kind.suspects_broker())
             }

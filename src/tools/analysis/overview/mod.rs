@@ -2,6 +2,7 @@
 
 mod blockage;
 
+use crate::detectors::kafka::lag::{most_lagging, without_commits};
 use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_input::volume::Volume;
@@ -129,17 +130,21 @@ impl Overview {
         }));
         let lagging = (tables.groups.iter())
             .filter(|(_, group)| group.lag() >= Some(LAG_MIN) && !group.is_stopped());
-        let stalled = analysis.assessment.headline.stalled_group();
-        let lagging = Vec::from_iter(lagging.map(|(id, _)| match stalled {
-            Some(group) if group == id.as_str() => (registry::CONSUMPTION_STOPPED, group),
-            _ => (registry::LAG, id.as_str()),
+        let states = &analysis.assessment.states;
+        let stalled = Vec::from_iter(states.iter().filter_map(Problem::group));
+        let lagging = Vec::from_iter(lagging.map(|(id, _)| match stalled.contains(&id.as_str()) {
+            true => (registry::CONSUMPTION_STOPPED, id.as_str()),
+            false => (registry::LAG, id.as_str()),
         }));
         let mut all = Self::new(cards, &groups, report.findings.iter().enumerate(), lagging);
         for id in all.cards.iter_mut().flat_map(|card| &mut card.broker) {
             id.insert_str(0, "broker-");
         }
-        let named = analysis.assessment.headline.group();
-        all.named = find_group(&groups, named).or(all.named);
+        let stalled = stalled.first().copied().filter(|_| report.totals.errors == 0);
+        let lagging = most_lagging(tables)
+            .map(|(id, ..)| id)
+            .or(without_commits(tables).next().map(String::as_str));
+        all.named = find_group(&groups, stalled).or(all.named).or(find_group(&groups, lagging));
         let reported = report.findings.iter().flat_map(|finding| &finding.parts);
         let reported = reported.filter_map(Subject::place).into_set();
         all.blockages = Blockage::leaderless(&analysis.replicas, |one| {
@@ -279,10 +284,7 @@ fn lines<'a>(
             marked.append(&mut worst);
             worst = marked;
         }
-        let heading = match kind == registry::BROKER_WITHOUT_RECENT_COMMITS {
-            true => keys::OVERVIEW_NOT_COMMITTING.into(),
-            false => kind.label(),
-        };
+        let heading = kind.label();
         let title = counted(keys::OVERVIEW_TITLE, ids.len());
         let named = if ids.is_empty() { brokers } else { ids };
         lines.push(Line {

@@ -1,11 +1,9 @@
 //! Whether to go ahead with a restart, and why.
 
-use orrery_measure::answer::then;
 use orrery_measure::plan::{Change, Plan};
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::collect::Collect;
-use orrery_model::base::messages::{Key, Message};
-use orrery_model::localize_fields;
+use orrery_model::base::messages::Key;
 use serde::Serialize;
 
 use crate::problem::{Problem, Standing};
@@ -16,28 +14,21 @@ use crate::{keys, registry};
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "PlanDecision"))]
 #[serde(rename_all = "kebab-case")]
 pub enum Decision {
-    /// Every group has a coordinator after each step. In kaas, a move can still lose offsets.
+    /// The gate passes.
     Go,
-    /// A step causes an outage, a restart would damage data, or a limit is exceeded.
+    /// The gate fails. That includes a restart that only has to wait, as for running consumers.
     NoGo,
-    /// The input shows neither. This is not a go.
+    /// The gate cannot tell. This is not a go.
     Unknown,
 }
 
 /// What a plan decides.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "PlanVerdict"))]
 #[serde(rename_all = "camelCase")]
 pub struct Verdict {
-    /// Whether to go ahead. `None` for a plan without a restart.
+    /// Whether to go ahead, also if no condition was given. `None` for a plan without a restart.
     pub decision: Option<Decision>,
-    /// The first line of the answer. `None` for a plan without a restart.
-    #[serde(serialize_with = "Message::as_optional_text")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<String>"))]
-    pub decision_text: Option<Message>,
 }
-
-localize_fields!(Verdict: decision_text);
 
 pub(super) fn has_restart(changes: &[Change]) -> bool {
     changes.iter().any(|change| matches!(change, Change::Restart { .. }))
@@ -61,19 +52,13 @@ impl Outage {
         (groups > 0).then_some(Self { step })
     }
 
-    /// `causes` explain why the partitions of Kafka fail.
-    pub fn problem(self, plan: &Plan, reason: Key, causes: &[Message]) -> Problem {
+    pub fn problem(self, plan: &Plan, reason: Key) -> Problem {
         let action = Vec::from_iter(plan.steps.get(self.step).map(|step| step.action.clone()));
-        let about = |key| {
-            Message::new(key)
-                .with("count", plan.unserved())
-                .with("groups", plan.groups)
-                .with("action", action.clone())
-        };
-        let described =
-            (about(keys::PLAN_ANSWER_OUTAGE), causes.iter().cloned().fold(about(reason), then));
-        Problem::of(registry::COMMITS_FAIL, Standing::Foreseen, about(keys::PLAN_HARM_OUTAGE))
-            .concluding(described)
+        Problem::of(registry::COMMITS_FAIL, Standing::Foreseen, reason)
+            .with("count", plan.unserved())
+            .with("groups", plan.groups)
+            .with("action", action)
+            .headed(keys::PLAN_ANSWER_OUTAGE)
             .about([])
     }
 }

@@ -1,7 +1,5 @@
 //! The facts about a plan for kaas.
 
-use std::sync::Arc;
-
 use orrery_input::volume::Gap;
 use orrery_measure::answer::{counted, then};
 use orrery_measure::plan::classes::{GroupClasses, Groups};
@@ -17,7 +15,7 @@ use orrery_model::sim::{Progress, Uninterrupted, complete};
 use super::decision::has_restart;
 use super::facts::{Facts, Proposal, System};
 use super::gate::Check;
-use super::{Metric, PlanOptions, PlanStart};
+use super::{Metric, PlanInputs, PlanOptions, PlanStart};
 use crate::keys;
 use crate::plan::facts::{Lack, about_moves, consumers_assumption, ends_elsewhere};
 
@@ -59,8 +57,7 @@ pub(super) async fn predict<P: Progress>(
     let risk = start.version.select(Behaviour::LoadsOnUse, keys::PLAN_REASON_LOSS);
     let dropped = drops_transactions.then(|| keys::PLAN_REASON_TRANSACTIONS.into());
     exposed.retain(|id| !start.accepted.contains(id));
-    let may_commit =
-        |id: &&Arc<str>| start.committing.as_ref().is_none_or(|ids| ids.contains(&***id));
+
     let mut notes = Vec::from_iter(ends_elsewhere(&plan));
     notes.extend(
         (moves != plan.moves).then(|| Message::new(keys::PLAN_NOTE_REPLACED).with("moves", moves)),
@@ -100,7 +97,7 @@ pub(super) async fn predict<P: Progress>(
         matches!(change, Change::Down { .. } | Change::Restart { how: ShutdownMode::Kill, .. })
     };
     let has_restart = has_restart(changes);
-    let facts = Facts {
+    let mut facts = Facts {
         system: System::Kaas,
         requires_go: options.requires_go.unwrap_or(proposal.is_none()),
         proposal,
@@ -109,7 +106,8 @@ pub(super) async fn predict<P: Progress>(
         has_controller: false,
         stopped_controllers: Vec::new(),
         exposed: exposed.iter().map(|id| id.to_string()).collect(),
-        committing: exposed.iter().filter(may_commit).map(ToString::to_string).collect(),
+        at_risk: Vec::new(),
+        is_any_running: false,
         risk: Some(dropped.into_iter().fold(risk, then)),
         separated,
         step_kinds,
@@ -127,6 +125,7 @@ pub(super) async fn predict<P: Progress>(
         notes,
         limits,
     };
+    PlanInputs { start, changes, options }.find_groups_at_risk(&plan, &mut facts);
     Ok((plan, facts))
 }
 

@@ -2,11 +2,15 @@
 //!
 //! The library, the command line and the page all call [`plan`], or [`KafkaPlanner`] for Apache Kafka.
 
-mod answer;
 mod changes;
+mod costs;
+mod damage;
 pub(crate) mod decision;
 pub(crate) mod facts;
 pub(crate) mod gate;
+mod inputs;
+mod judgement;
+mod procedure;
 
 mod kaas;
 mod kafka;
@@ -19,19 +23,17 @@ mod start;
 
 mod written;
 
-use orrery_measure::plan::{Active, Change, Consumers, Plan};
+use orrery_measure::plan::{Active, Change, Consumers};
 use orrery_model::base::error::ModelError;
 use orrery_model::localize_fields;
 use orrery_model::protocol::rules::Rules;
-use orrery_model::sim::{Progress, Uninterrupted, complete};
-use serde::Serialize;
 
 use crate::ignore::Ignore;
 
-pub use self::answer::kaas::PlanInputs;
 pub use self::changes::{StepError, check_steps, parse_changes};
 pub use self::decision::{Decision, Verdict};
 pub use self::gate::{Gate, Limit, Metric};
+pub use self::inputs::PlanInputs;
 pub(crate) use self::kaas::exposed_by;
 
 pub use self::kafka::KafkaPlanner;
@@ -39,9 +41,7 @@ pub use self::kafka::Unavailable;
 pub use self::order::Order;
 
 pub use self::rollout::{AnsweredRollout, answered_rollout};
-pub use self::rollout::{
-    Rollout, VariantOutcome, rollout, rollout_of_volume, rollout_with_progress,
-};
+pub use self::rollout::{Rollout, VariantOutcome, rollout, rollout_of_volume};
 pub use self::settings::{consumers_from_json, parse_active_groups};
 pub use self::start::PlanStart;
 
@@ -62,18 +62,6 @@ pub struct PlanOptions {
     pub requires_go: Option<bool>,
     /// Whether a rollout leaves out the faulty rules and the other orders, which take most of its time.
     pub skips_alternatives: bool,
-}
-
-/// A plan and its assessment.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-pub struct Forecast {
-    /// The summary.
-    pub verdict: Verdict,
-    /// One result for each limit.
-    pub gates: Vec<Gate>,
-    /// The steps and totals.
-    #[serde(flatten)]
-    pub plan: Plan,
 }
 
 localize_fields!(Gate: text, coverage);
@@ -98,20 +86,6 @@ pub fn plan(
     start: &PlanStart,
     changes: &[Change],
     options: &PlanOptions,
-) -> Result<Forecast, ModelError> {
-    complete(plan_with_progress(start, changes, options, &Uninterrupted))
-}
-
-/// Like [`plan()`], and can be suspended or cancelled at each step.
-///
-/// # Errors
-/// Also those of `progress`.
-pub async fn plan_with_progress<P: Progress>(
-    start: &PlanStart,
-    changes: &[Change],
-    options: &PlanOptions,
-    progress: &P,
-) -> Result<Forecast, P::Error> {
-    let inputs = PlanInputs { start, changes, options };
-    Ok(inputs.answered(progress).await?.0)
+) -> Result<Rollout, ModelError> {
+    rollout(start, changes, &PlanOptions { skips_alternatives: true, ..options.clone() })
 }

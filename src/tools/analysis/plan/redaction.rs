@@ -37,7 +37,7 @@ impl Redaction {
             .gates
             .iter_mut()
             .flat_map(|gate| gate.coverage.messages_mut().chain([&mut gate.text]));
-        gates.chain(&mut rollout.verdict.decision_text).for_each(|text| self.message(text));
+        gates.for_each(|text| self.message(text));
         if let Some(order) = &mut rollout.order {
             self.message(&mut order.text);
             for broker in &mut order.brokers {
@@ -62,7 +62,7 @@ impl Redaction {
                 problem.repair = Some(vec![Remedy::CheckPods.step()]);
             }
         }
-        facts.exposed.iter_mut().chain(&mut facts.committing).for_each(|id| self.replace(id));
+        facts.exposed.iter_mut().chain(&mut facts.at_risk).for_each(|id| self.replace(id));
         let pairs = facts.separated.iter();
         facts.separated = pairs.map(|(id, group)| (self.name(id), self.name(group))).into_set();
         for lack in facts

@@ -2,7 +2,8 @@
 
 use orrery_input::copy::Extras;
 use orrery_input::volume::Volume;
-use orrery_measure::answer::{Answer, counted};
+use orrery_measure::answer::Answer;
+use orrery_measure::answer::GateStatus;
 use orrery_measure::arguments::ArgumentError;
 use orrery_measure::plan::classes::{GroupClasses, Groups, hash_period};
 use orrery_measure::plan::play::simulate;
@@ -14,16 +15,17 @@ use orrery_model::base::messages::Message;
 use orrery_model::base::sort::Sort;
 use orrery_model::localize_fields;
 use orrery_model::protocol::rules::{Rules, faulty_variants};
-use orrery_model::sim::{Progress, Reporting, Uninterrupted, complete};
+use orrery_model::sim::{Progress, Uninterrupted, complete};
 use serde::Serialize;
+use std::borrow::Cow;
 
-use super::answer::Judged;
 use super::facts::Facts;
+use super::judgement::Judged;
 use super::kaas::predict;
 use super::order::{Order, search_orders};
 use super::{Gate, PlanInputs, PlanOptions, PlanStart, Verdict};
 use crate::evidence::Snapshot;
-use crate::ignore::{Ignore, accepting};
+use crate::ignore::Ignore;
 use crate::keys;
 use crate::plan::facts::consumers_assumption;
 use crate::redact::Redaction;
@@ -50,7 +52,7 @@ pub struct Rollout {
     pub order: Option<Order>,
 }
 
-localize_fields!(Rollout: verdict, gates, plan, consumers, wrong, order);
+localize_fields!(Rollout: gates, plan, consumers, wrong, order);
 
 /// A plan with what a front end shows beside it.
 #[non_exhaustive]
@@ -72,7 +74,7 @@ impl AnsweredRollout {
         let gates = facts.limits.iter().map(|check| check.gate(&rollout.plan)).collect();
         Self {
             rollout: Rollout { verdict: judged.verdict, gates, ..rollout },
-            answer: accepting(judged.answer, &judged.culprits),
+            answer: judged.situation.compose(),
             draining: Vec::new(),
             unavailable: Vec::new(),
             gate: judged.gate,
@@ -84,7 +86,7 @@ impl Rollout {
     /// A plan that has yet to be judged and compared.
     pub(super) fn of(plan: Plan, consumers: &Consumers) -> Self {
         Self {
-            verdict: Verdict { decision: None, decision_text: None },
+            verdict: Verdict { decision: None },
             gates: Vec::new(),
             plan,
             consumers: consumers_assumption(consumers),
@@ -138,7 +140,7 @@ pub fn rollout(
     changes: &[Change],
     options: &PlanOptions,
 ) -> Result<Rollout, ModelError> {
-    complete(rollout_with_progress(start, changes, options, &Uninterrupted))
+    Ok(complete(PlanInputs { start, changes, options }.answered(None, &Uninterrupted))?.rollout)
 }
 
 /// Like [`rollout()`], from the state of a volume.
@@ -150,60 +152,53 @@ pub fn rollout_of_volume(
     changes: &[Change],
     options: &PlanOptions,
 ) -> Result<Rollout, ArgumentError> {
-    Ok(answered_rollout(
-        volume,
-        &Extras::default(),
-        changes,
-        options,
-        &mut Ignore::default(),
-        None,
-        &|| (),
-    )?
-    .rollout)
+    Ok(answered_rollout(volume, &Extras::default(), changes, options, &mut Ignore::default())?
+        .rollout)
 }
 
-/// Like [`rollout_of_volume`], with the answer, and without what is exempt. `redaction` applies to both.
+/// Like [`rollout_of_volume`], with the answer, and without what is exempt.
 pub fn answered_rollout(
     volume: &Volume,
     extras: &Extras,
     changes: &[Change],
     options: &PlanOptions,
     ignore: &mut Ignore,
-    redaction: Option<&mut Redaction>,
-    on_step: &dyn Fn(),
 ) -> Result<AnsweredRollout, ArgumentError> {
     assignment_of(volume)?;
-    let mut start = PlanStart::of(Snapshot::of_volume(volume, extras), ignore)
+    let start = &PlanStart::of(Snapshot::of_volume(volume, extras), ignore)
         .ok_or(Message::new(keys::REQUEST_ASSIGNMENT_MISSING))?;
-    let (mut rollout, mut facts) =
-        complete(compare(&start, changes, options, &Reporting(on_step)))?;
-    let (mut draining, is_redacted) = (start.cluster.draining(), redaction.is_some());
-    if let Some(redaction) = redaction {
-        redaction.plan(&mut rollout);
-        draining.iter_mut().for_each(|id| redaction.replace(id));
-        redaction.plan_inputs(&mut start, &mut facts);
-    }
-    let mut judged = PlanInputs { start: &start, changes, options }.judge(&rollout.plan, &facts);
-    let held =
-        extras.rollout.as_ref().and_then(|set| counted(keys::WORSE_ROLLOUT_HELD, set.held_pods()));
-    judged.answer.limits.extend(held);
-    judged.culprits.retain(|_| !is_redacted);
-    Ok(AnsweredRollout { draining, ..AnsweredRollout::new(rollout, &facts, judged) })
+    Ok(complete(PlanInputs { start, changes, options }.answered(None, &Uninterrupted))?)
 }
 
-/// Like [`rollout()`], and can be suspended or cancelled at each step.
-///
-/// # Errors
-/// Also those of `progress`.
-pub async fn rollout_with_progress<P: Progress>(
-    start: &PlanStart,
-    changes: &[Change],
-    options: &PlanOptions,
-    progress: &P,
-) -> Result<Rollout, P::Error> {
-    let (rollout, facts) = compare(start, changes, options, progress).await?;
-    let judged = PlanInputs { start, changes, options }.judge(&rollout.plan, &facts);
-    Ok(AnsweredRollout::new(rollout, &facts, judged).rollout)
+impl PlanInputs<'_> {
+    /// The plan and its answer, to both of which `redaction` applies. It can be suspended or cancelled at each step.
+    ///
+    /// # Errors
+    /// Those of [`rollout()`] and of `progress`.
+    pub async fn answered<P: Progress>(
+        self,
+        redaction: Option<&mut Redaction>,
+        progress: &P,
+    ) -> Result<AnsweredRollout, P::Error> {
+        let (mut rollout, mut facts) =
+            compare(self.start, self.changes, self.options, progress).await?;
+        let (mut start, mut draining, is_redacted) =
+            (Cow::Borrowed(self.start), self.start.cluster.draining(), redaction.is_some());
+        if let Some(redaction) = redaction {
+            redaction.plan(&mut rollout);
+            draining.iter_mut().for_each(|id| redaction.replace(id));
+            redaction.plan_inputs(start.to_mut(), &mut facts);
+        }
+        let mut judged = PlanInputs { start: &start, ..self }.judge(&rollout.plan, &facts);
+        let own = &mut judged.situation.own;
+        own.limits.extend(start.held_pods.clone());
+        if !start.accepted.is_empty() && judged.situation.status == GateStatus::Passed {
+            own.conclusion =
+                Message::new(keys::PLAN_ANSWER_ACCEPTED).with("rest", vec![own.conclusion.clone()]);
+        }
+        judged.situation.culprits.retain(|_| !is_redacted);
+        Ok(AnsweredRollout { draining, ..AnsweredRollout::new(rollout, &facts, judged) })
+    }
 }
 
 async fn compare<P: Progress>(

@@ -1,5 +1,7 @@
 //! The state that a plan starts from, taken from a volume or a simulation.
 
+use crate::keys;
+use orrery_measure::answer::counted;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -49,6 +51,8 @@ pub struct PlanStart {
     pub accepted_separations: BTreeSet<(String, String)>,
     /// Whether any producer has a transactional id.
     pub has_transactions: bool,
+    /// Says that the `StatefulSet` keeps pods on an older revision.
+    pub held_pods: Option<Message>,
 }
 
 impl From<Start> for PlanStart {
@@ -66,6 +70,7 @@ impl From<Start> for PlanStart {
             accepted: BTreeSet::new(),
             accepted_separations: BTreeSet::new(),
             has_transactions: false,
+            held_pods: None,
         }
     }
 }
@@ -96,6 +101,7 @@ impl PlanStart {
             start.problems.iter_mut().for_each(Problem::doubt);
         }
         start.exempt(ignore);
+
         Some(start)
     }
 
@@ -123,6 +129,11 @@ impl PlanStart {
         let staging = staged_offsets.iter().map(|(_, group)| group.clone());
         let committing = clock.committing(volume).chain(staging);
         Some(Self {
+            held_pods: snapshot
+                .extras
+                .rollout
+                .as_ref()
+                .and_then(|set| counted(keys::WORSE_ROLLOUT_HELD, set.held_pods())),
             version: volume.version,
             has_exempt_groups: false,
             gaps: volume.gaps(),

@@ -1,5 +1,7 @@
 //! A problem of one snapshot, as results list it.
 
+use crate::keys;
+use orrery_measure::answer::{Answer, Tone, value};
 use orrery_model::base::messages::Message;
 use serde::{Serialize, Serializer};
 
@@ -55,5 +57,43 @@ impl From<&Problem> for Finding {
 impl Serialize for Problem {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         Finding::from(self).serialize(serializer)
+    }
+}
+
+impl Problem {
+    /// The finding alone, under the name of its kind.
+    #[must_use]
+    pub fn answer(&self) -> Answer {
+        let tone = match self.kind.severity {
+            Severity::Error => Tone::Error,
+            Severity::Warning => Tone::Warning,
+            Severity::Info => Tone::Neutral,
+        };
+        let place = self.place().map(|place| format!(" ({place})"));
+        let title = self.kind.name.to_owned() + &place.unwrap_or_default();
+        Answer {
+            reason: Some(self.message.clone()),
+            steps: self.steps(),
+            ..Answer::new(tone, value::name(&title))
+        }
+    }
+
+    /// The message, with the code and location of a finding.
+    pub(crate) fn cited(&self) -> Message {
+        if !self.has_file() {
+            return self.message.clone();
+        }
+        let place =
+            self.place().map(|place| Message::new(keys::VERDICT_PLACE).with("place", place));
+        Message::new(keys::VERDICT_FINDING)
+            .with("code", self.kind.name)
+            .with("place", Vec::from_iter(place))
+            .with("rest", vec![self.message.clone()])
+    }
+
+    /// The file with the line and column.
+    pub(crate) fn place(&self) -> Option<String> {
+        let position = self.at.map(|at| format!(":{}:{}", at.line, at.column));
+        self.has_file().then(|| self.file.clone() + &position.unwrap_or_default())
     }
 }

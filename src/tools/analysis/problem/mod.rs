@@ -6,18 +6,18 @@ mod advice;
 mod command;
 pub(crate) mod facts;
 mod finding;
-mod headline;
 pub(crate) mod preconditions;
 mod remedy;
 mod standing;
 mod stored;
 mod subjects;
+mod urgency;
 
 use std::cmp::Ordering;
 
 use orrery_input::tables::Location;
 use orrery_input::volume::AssignmentFile;
-use orrery_measure::answer::{Step, then};
+use orrery_measure::answer::{Step, Urgency, then};
 use orrery_model::base::json::{JsonError, Path, Pos};
 use orrery_model::base::messages::{Arg, Key, Message};
 use orrery_model::base::names::first_few;
@@ -30,7 +30,7 @@ use crate::ignore::Subject;
 use crate::registry::{self, Kind};
 
 pub(crate) use self::facts::Skew;
-pub(crate) use self::headline::{WorstProblem, worst_problem};
+
 pub(crate) use self::preconditions::Precondition;
 
 pub use self::finding::Finding;
@@ -44,13 +44,9 @@ pub struct Problem {
     pub kind: &'static Kind,
     /// Whether it is old or new, and how sure that is.
     pub standing: Standing,
-    pub(crate) is_finding: bool,
-    /// The conclusion of an answer that begins with it. That of a finding follows from its kind.
+
+    /// The conclusion of an answer that begins with it, if its kind does not say enough.
     pub(crate) headline: Option<Message>,
-    /// Why a plan has this headline.
-    pub(crate) reason: Option<Message>,
-    /// Its name in a conclusion that counts several of its kind.
-    pub(crate) name: Option<String>,
     /// Its subjects, if they are not all that its facts name. No entry exempts a problem without any.
     subjects: Option<Vec<Subject>>,
     /// Its steps, if the evidence calls for others than those of its kind.
@@ -115,7 +111,7 @@ impl Problem {
     /// A finding in this file.
     pub(crate) fn new(kind: &'static Kind, file: &str) -> Self {
         let message = kind.texts.map_or_else(|| kind.label(), |[message, _]| message.into());
-        Self { is_finding: true, file: file.to_owned(), ..Self::of(kind, Standing::Known, message) }
+        Self { file: file.to_owned(), ..Self::of(kind, Standing::Known, message) }
     }
 
     /// A problem without a place in a file.
@@ -123,10 +119,7 @@ impl Problem {
         Self {
             kind,
             standing,
-            is_finding: false,
             headline: None,
-            reason: None,
-            name: None,
             subjects: None,
             repair: None,
             detail: Detail::None,
@@ -164,9 +157,10 @@ impl Problem {
         Self { headline: Some(self.message.reworded(key)), ..self }
     }
 
-    /// Sets the headline and its reason.
-    pub(crate) fn concluding(self, (headline, reason): (Message, Message)) -> Self {
-        Self { headline: Some(headline), reason: Some(reason), ..self }
+    /// Has this headline.
+    #[must_use]
+    pub fn headed_by(self, headline: impl Into<Message>) -> Self {
+        Self { headline: Some(headline.into()), ..self }
     }
 
     /// Adds a sentence to the message.
@@ -179,16 +173,31 @@ impl Problem {
         self.standing = Standing::Unknown;
     }
 
-    pub(crate) fn named(self, name: impl Into<String>) -> Self {
-        Self { name: Some(name.into()), ..self }
-    }
-
     pub(crate) fn detailed(self, detail: Detail) -> Self {
         Self { detail, ..self }
     }
 
-    pub(crate) fn repaired_by(self, steps: impl IntoIterator<Item = Step>) -> Self {
+    /// Has these steps in place of those of its kind.
+    #[must_use]
+    pub fn repaired_by(self, steps: impl IntoIterator<Item = Step>) -> Self {
         Self { repair: Some(Vec::from_iter(steps)), ..self }
+    }
+
+    /// Makes it a cause in a log. How the log ends decides its urgency, and its case its label and its repair.
+    #[must_use]
+    pub fn in_log(self, urgency: Urgency, words: [Message; 2]) -> Self {
+        self.detailed(Detail::Cause { urgency, words: words.into() })
+    }
+
+    /// Only its kind, for an answer that must not have its names.
+    #[must_use]
+    pub fn hidden(&self, message: impl Into<Message>) -> Self {
+        Self::of(self.harm(), self.standing, message).headed_by(self.harm().label()).repaired_by([])
+    }
+
+    /// Whether one snapshot shows it in a file, which makes it a finding.
+    pub(crate) const fn has_file(&self) -> bool {
+        !self.file.is_empty()
     }
 
     /// The file and line. The line is 1 if the finding is about the whole file.

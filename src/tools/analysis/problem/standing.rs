@@ -1,7 +1,8 @@
 //! How a problem stands in time, and the facts that only some problems have.
 
 use orrery_input::copy::Rollout;
-use orrery_measure::answer::Assigned;
+use orrery_measure::answer::{Assigned, Urgency};
+use orrery_model::base::messages::Message;
 use orrery_model::kaas::assignment::Health;
 use serde::Serialize;
 
@@ -57,6 +58,11 @@ pub(crate) enum Detail {
     Log,
     /// Its message names a step of a plan, which its headline does not.
     OfStep,
+    /// See [`Problem::in_log`](super::Problem::in_log).
+    Cause {
+        urgency: Urgency,
+        words: Box<[Message; 2]>,
+    },
     Rollout(Box<Rollout>),
     Settings(Vec<Difference>),
 }

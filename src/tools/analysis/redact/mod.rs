@@ -12,12 +12,11 @@ use std::sync::Arc;
 
 use orrery_measure::arguments::ArgumentError;
 use orrery_model::base::collect::Collect;
-use orrery_model::base::messages::Message;
 use orrery_model::base::pseudonyms::Pseudonyms;
 use orrery_model::kaas::movement::{Handover, Move};
 
 use crate::problem::Precondition;
-use crate::verdict::Redact;
+
 use crate::volume::report::{GroupReport, LazyReport, Report};
 use crate::volume::{Problem, Volume};
 
@@ -28,20 +27,6 @@ pub use self::text::hide_names;
 #[derive(Clone, Default)]
 pub struct Redaction {
     pseudonyms: Pseudonyms,
-}
-
-impl Redact for Redaction {
-    fn hide_in_message(&self, message: &mut Message) {
-        self.message(message);
-    }
-
-    fn hide_name(&self, name: &mut String) {
-        self.replace(name);
-    }
-
-    fn hide_in_finding(&self, finding: &mut Problem) {
-        self.finding(finding);
-    }
 }
 
 impl Redaction {
@@ -61,10 +46,7 @@ impl Redaction {
     /// Redacts a report. Brokers that appear only in findings get new pseudonyms.
     pub fn report(&mut self, report: &mut Report) {
         self.add_brokers_of(&report.findings);
-        let verdict = &mut report.verdict;
-        for message in verdict.summary.iter_mut().chain(&mut verdict.unchecked) {
-            self.message(message);
-        }
+        report.verdict.unchecked.iter_mut().for_each(|message| self.message(message));
         self.replace_optional(&mut report.controller);
         for broker in &mut report.brokers {
             self.replace(&mut broker.id);
@@ -89,6 +71,7 @@ impl Redaction {
     pub fn lazy_report(&mut self, report: &mut LazyReport) {
         self.add_brokers_of(&report.findings.built);
         self.report(&mut report.report);
+        report.assessment.redact(self);
     }
 
     /// Redacts one finding of a report, and with it the finding's command.
@@ -99,8 +82,7 @@ impl Redaction {
         finding.path = finding.path.take().map(|path| self.path(&path));
         self.message(&mut finding.message);
         finding.headline.iter_mut().for_each(|headline| self.message(headline));
-        finding.reason.iter_mut().for_each(|reason| self.message(reason));
-        finding.name = finding.name.take().map(|name| self.list(&name));
+
         for group in &mut finding.groups {
             self.replace(group);
         }

@@ -3,7 +3,7 @@
 mod kinds;
 
 use orrery_input::volume::RunningVersion;
-use orrery_measure::answer::{Command, Harm, Stage, Step, System, Tone, Urgency};
+use orrery_measure::answer::{Command, Stage, Step, System, Urgency};
 use orrery_model::base::messages::{Catalogue, Key, Message};
 use orrery_model::base::sort::Sort;
 use orrery_model::protocol::version::Behaviour;
@@ -118,19 +118,6 @@ impl PartialEq for Kind {
 impl Eq for Kind {}
 
 impl Kind {
-    /// A harm of this kind.
-    #[must_use]
-    pub fn harm(&self, tone: Tone, facts: impl IntoIterator<Item = Message>) -> Harm {
-        let words = [self.label(), self.repair()];
-        Harm {
-            stage: self.stage,
-            // The longer a loss goes unrepaired, the more is skipped.
-            is_pressing: self.is_loss(),
-            holds_restart: self.holds_restart(),
-            ..Harm::of_log(self.name, words, self.urgency, tone, facts)
-        }
-    }
-
     /// The row of a cause in logs. It stands in the crate `diagnose`, beside its advice for each client.
     pub const fn of_log(
         name: &'static str,
@@ -164,6 +151,7 @@ impl Kind {
         match (self.words, self.heading) {
             (Some([label, ..]), _) => label.into(),
             (None, Some(heading)) => Message::new(keys::HARM_LABEL).with("variant", heading),
+            (None, None) if self.suspects_broker() => keys::OVERVIEW_NOT_COMMITTING.into(),
             (None, None) => keys::OVERVIEW_NOTES.into(),
         }
     }
@@ -339,11 +327,12 @@ mod tests {
 
     #[test]
     fn each_heading_has_its_own_label_and_one_urgency() {
+        let heading = |kind: &Kind| kind.heading.ok_or(kind.suspects_broker());
         for one in ALL {
             for other in ALL {
                 let has_same_label = one.label().text() == other.label().text();
                 assert_eq!(
-                    one.heading == other.heading,
+                    heading(one) == heading(other),
                     has_same_label,
                     "{} and {}",
                     one.name,

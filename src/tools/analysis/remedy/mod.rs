@@ -28,8 +28,7 @@ pub use self::procedure::{Operation, Procedure, steps_of};
 pub(crate) use self::restore::{Files, Restoration};
 
 const NAMES_SHOWN: usize = 12;
-/// The sentence on the groups that a recompute moves names this many.
-pub(crate) const MOVED_NAMED_MAX: usize = 3;
+
 /// More edits than these are too long to paste.
 pub(crate) const EDITS_MAX: usize = 100;
 
@@ -64,7 +63,6 @@ pub enum Remedy<'a> {
     /// Asks where consumers start in a new partition.
     CheckResetPolicy,
     DescribeAgain,
-    EnterInterval,
     CompleteInput,
     /// The last step of a repair. Only a later commit shows which assignment the brokers use.
     CheckResult,
@@ -158,7 +156,6 @@ pub enum Remedy<'a> {
     CheckConsumers,
 
     // Other problems
-    OtherFindings,
     OtherProblems,
     OtherBrokers(&'a [u32]),
     /// The options that accept known problems, and the number of those that are left out.
@@ -221,7 +218,6 @@ impl Remedy<'_> {
                 Step::new(keys::WORSE_DO_CHECK_POLICY).under(keys::HEADING_EVIDENCE)
             }
             Self::DescribeAgain => Step::new(keys::TABLES_NO_TREND),
-            Self::EnterInterval => Step::new(keys::WORSE_DO_INTERVAL),
             Self::CompleteInput => Step::new(keys::PLAN_DO_WHOLE_INPUT),
             Self::CheckResult => run(keys::STEP_CHECK_RESULT, Command::Check),
 
@@ -395,7 +391,7 @@ impl Remedy<'_> {
                 };
                 step.running(Command::Options(options.clone())).routine().detail_if(*is_detail)
             }
-            Self::OtherFindings => Step::new(keys::STEP_OTHER_FINDINGS),
+
             Self::OtherProblems => Step::new(keys::WORSE_DO_OTHERS),
             Self::OtherBrokers(ids) => Step::new(
                 Message::new(keys::WORSE_DO_OTHER_BROKERS)
@@ -439,16 +435,4 @@ fn repair_offsets(repairs: &[OffsetsRepair], needs_restart: bool) -> Step {
         step.notes.push(some);
     }
     step.running((!edits.is_empty()).then_some(Command::All(edits)))
-}
-
-/// Adds to the step that forces a recompute the groups that it moves, and a sentence on them.
-pub(crate) fn name_moved_groups(
-    steps: &mut [Step],
-    moved: impl FnOnce() -> (Vec<String>, Option<Message>),
-) {
-    if let Some(step) = steps.iter_mut().find(|step| step.command == Some(Command::Recompute)) {
-        let (groups, remark) = moved();
-        step.notes.extend(remark);
-        (step.names_groups, step.groups) = (groups.len() <= MOVED_NAMED_MAX, groups);
-    }
 }

@@ -39,7 +39,7 @@ pub(crate) struct Files {
 impl Restoration {
     /// The steps for a group of any name in either system.
     pub(super) fn template() -> Vec<Step> {
-        let (groups, directory) = (vec!["$GROUP".to_owned()], "restore".to_owned());
+        let (groups, directory) = (vec![String::new()], "restore".to_owned());
         let files = Files {
             group_count: 1,
             script: format!("{directory}/restore.sh"),
@@ -51,6 +51,13 @@ impl Restoration {
             Self { running: groups.clone(), groups, files: Some(files), ..Self::default() };
         let steps = restoration.steps().into_iter();
         steps
+            .map(|mut step| {
+                step.heading = Some(keys::DIFF_HEADING_RESTORE_UNNAMED.into());
+                if !std::mem::take(&mut step.groups).is_empty() {
+                    step.action = keys::DIFF_DO_STOP_UNNAMED.into();
+                }
+                step
+            })
             .map(|step| match step.command {
                 Some(Command::CheckRestore { .. }) => step.only_on(System::Kaas),
                 _ => step,

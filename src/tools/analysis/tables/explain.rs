@@ -271,7 +271,7 @@ fn findings(
                             && one.get(Field::Topic).is_some_and(|topic| read.contains(topic))
                     })
                 };
-                let bears = finding.is_finding
+                let bears = finding.has_file()
                     && finding.partitions().is_empty()
                     && (finding.bears_on(group) || is_of_topic());
                 bears.then(|| finding.clone())

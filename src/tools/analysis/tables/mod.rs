@@ -3,13 +3,11 @@
 mod assign;
 mod explain;
 mod report;
-mod verdict;
 
 pub use self::assign::{AssignorInput, assignor_input};
 pub use self::explain::{Explainer, Explanation, ExplanationStep, explain};
 pub use self::report::Analysis;
 pub use self::report::{BrokerReport, GroupReport, Report, Totals, analyze};
-pub(crate) use self::verdict::skipped;
 
 pub use crate::detectors::kafka::lag::has_lag;
 pub use crate::detectors::kafka::lag::{Lag, MemberLag, PartitionLag, TopicLag};
@@ -20,4 +18,4 @@ pub use crate::evidence::lacking_tables::unchecked;
 pub use crate::evidence::replicas::Replicas;
 pub use crate::evidence::unseen;
 
-pub use crate::verdict::{GroupData, Unchecked};
+pub use crate::evidence::unchecked::{GroupData, Unchecked};

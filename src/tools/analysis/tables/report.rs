@@ -8,16 +8,16 @@ use orrery_model::base::cast::u32_of;
 use orrery_model::localize_fields;
 use serde::Serialize;
 
-use super::verdict::assess;
+use crate::assessment::{Assessment, Conditions, Verdict};
+use crate::compose::Situation;
 use crate::detectors::kafka::lag::Lag;
 use crate::detectors::kafka::{self, Input};
 use crate::evidence::replicas::Replicas;
 use crate::evidence::tally;
 use crate::ignore::Ignore;
 use crate::tables::unseen;
-use crate::verdict::Verdict;
-use crate::verdict::{Assessment, Draft, Sample};
 use crate::volume::{Problem, Severity};
+use orrery_measure::answer::Answer;
 
 /// The result of [`analyze`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -136,7 +136,7 @@ impl<'t> Analysis<'t> {
             Input { whole: tables, judged: &judged, extras, replicas: &replicas },
             ignore,
         );
-        let (findings, states): (Vec<_>, Vec<_>) = all.into_iter().partition(|one| one.is_finding);
+        let (findings, states): (Vec<_>, Vec<_>) = all.into_iter().partition(|one| one.has_file());
         let judged = ignore.without_lag(judged);
         let count = |severity| {
             let kinds = findings.iter().map(|finding| finding.kind);
@@ -155,9 +155,10 @@ impl<'t> Analysis<'t> {
             Cow::Owned(filtered) => Lag::of(&filtered.groups),
         };
         let unseen = unseen::all(tables, extras);
-        let assessment = assess(&judged, extras, totals, &findings, judged_lag, states, unseen);
+        let assessment = Assessment::of_tables(&judged, extras, totals.groups, judged_lag, states)
+            .assuming(unseen);
         let report = Report {
-            verdict: Verdict::of(&assessment),
+            verdict: assessment.verdict(&findings),
             totals,
             lag,
             files: tables.files.iter().map(|file| file.path.clone()).collect(),
@@ -179,10 +180,16 @@ impl<'t> Analysis<'t> {
         &self.assessment.unchecked
     }
 
-    /// Drafts the answer. To hide its names, analyze [redacted](Tables::redacted) tables.
+    /// The answer of `analyze` without conditions. To hide its names, analyze [redacted](Tables::redacted) tables.
     #[must_use]
-    pub fn draft(&self) -> Draft<'_> {
-        Draft::new(&self.assessment, Sample::of(&self.report.findings), None, |_, _| {})
+    pub fn answer(&self) -> Answer {
+        self.situation().compose()
+    }
+
+    /// What that answer is made from.
+    #[must_use]
+    pub fn situation(&self) -> Situation {
+        Conditions::default().judge_tables(self).situation
     }
 }
 

@@ -37,8 +37,8 @@ fn restart(start: &PlanStart, batch: u32, limits: &[&str]) -> (Verdict, Answer) 
         ..PlanOptions::default()
     };
     let inputs = PlanInputs { start, changes: &[change], options: &options };
-    let (forecast, answer) = complete(inputs.answered(&Uninterrupted)).unwrap();
-    (forecast.verdict, answer)
+    let planned = complete(inputs.answered(None, &Uninterrupted)).unwrap();
+    (planned.rollout.verdict, planned.answer)
 }
 
 fn kafka(names: &[&str]) -> Tables {
@@ -52,7 +52,8 @@ fn kafka(names: &[&str]) -> Tables {
 fn kafka_plan(names: &[&str], changes: &str) -> (Verdict, Answer) {
     let tables = kafka(names);
     let planner = KafkaPlanner::new(&tables, &json::parse(changes).unwrap()).unwrap();
-    let planned = planner.answered_rollout(&PlanOptions::default(), false, &|| ()).unwrap();
+    let planned =
+        complete(planner.answered(&PlanOptions::default(), false, &Uninterrupted)).unwrap();
     (planned.rollout.verdict, planned.answer)
 }
 
@@ -64,9 +65,11 @@ fn assert_decides((verdict, answer): &(Verdict, Answer), decision: Decision, par
 }
 
 #[test]
-fn a_kaas_restart_is_a_go_only_without_an_outage_damage_or_an_exceeded_limit() {
+fn a_risk_an_outage_damage_and_an_exceeded_limit_each_make_a_kaas_restart_no_go() {
     let healthy = start("healthy");
-    assert_decides(&restart(&healthy, 1, &[]), Decision::Go, "can lose offsets");
+    assert_decides(&restart(&healthy, 1, &[]), Decision::NoGo, "offsets-at-risk");
+    let stopped = PlanStart { committing: Some(Default::default()), ..healthy.clone() };
+    assert_decides(&restart(&stopped, 1, &[]), Decision::Go, "kaas-orrery guard");
     let outage = "No-go: 24 of 24 groups cannot commit";
     assert_decides(&restart(&healthy, 5, &[]), Decision::NoGo, outage);
     assert_decides(&restart(&healthy, 1, &["moved>1"]), Decision::NoGo, "limit");
@@ -119,33 +122,23 @@ fn the_decision_is_null_without_a_restart() {
 }
 
 #[test]
-fn the_headline_is_the_worst_problem_and_the_summary_has_the_counts() {
-    let cases = [
-        (
-            analyze(&volume("messy")).verdict,
-            "No coordinator for 2 groups",
-            "23 errors, 31 warnings. ",
-        ),
-        (
-            analyze(&volume("mid-rollout")).verdict,
-            "A transaction is waiting for its markers, and can block read_committed consumers, affecting 1 group",
-            "0 errors, 10 warnings. ",
-        ),
-        (
-            tables::analyze(&kafka(&["faults/two-down", "healthy/list-state-type"])).verdict,
-            "Commits fail on offsets partitions below min.insync.replicas, affecting 12 groups",
-            "1 error, 0 warnings. ",
-        ),
-    ];
-    for (verdict, headline, counts) in cases {
-        assert_eq!(verdict.headline.text(), headline);
-        let first = verdict.summary[0].text();
-        assert!(first.starts_with(counts), "{first}");
+fn the_worst_problem_leads() {
+    let outage = kafka(&["faults/two-down", "healthy/list-state-type"]);
+    let of_tables = tables::Analysis::new(&outage, &mut Ignore::default()).answer();
+    for (answer, code) in [
+        (answer("messy", ""), "entry-names-dead-broker"),
+        (answer("mid-rollout", ""), "broker-not-back"),
+        (answer("mid-rollout", "code=broker-not-back"), "marker-for-down-broker"),
+        (of_tables, "offsets-below-min-isr"),
+    ] {
+        assert_eq!(answer.leading_harm().unwrap().kinds[0], code);
     }
+    let counts = ["messy", "mid-rollout"].map(|name| analyze(&volume(name)).totals);
+    assert_eq!(counts.map(|own| (own.errors, own.warnings)), [(23, 31), (0, 10)]);
 }
 
 #[test]
-fn a_go_is_not_plain_while_a_broker_is_down() {
+fn a_restart_that_risks_offsets_is_no_go_after_another_change() {
     let restart = Change::Restart {
         restart: BrokerSelection::All(AllKeyword::All),
         how: ShutdownMode::Crash,
@@ -153,26 +146,21 @@ fn a_go_is_not_plain_while_a_broker_is_down() {
     };
     let changes = [Change::Down { down: "kaas-1".into() }, restart];
     let verdict = plan(&start("healthy"), &changes, &PlanOptions::default()).unwrap().verdict;
-    assert_eq!(verdict.decision, Some(Decision::Go));
+    assert_eq!(verdict.decision, Some(Decision::NoGo));
 }
 
 fn answer(name: &str, ignored: &str) -> Answer {
     let (volume, mut ignore) = (volume(name), Ignore::parse([ignored]).unwrap());
     let report = LazyReport::of_copy(&volume, &Default::default(), Options::default(), &mut ignore);
-    report.draft(&volume, None).finish().answer
+    report.answer(&volume)
 }
 
 #[test]
 fn an_answer_names_its_groups_and_has_one_remedy_for_all() {
     let both = answer("messy", "");
     assert_eq!(both.conclusion.text(), r#"No coordinator for "roaster-ctl" and "till-audit""#);
-    let reason = both.reason.unwrap().text();
-    assert!(
-        reason.contains("kaas-3")
-            && reason.contains("kaas-7")
-            && !reason.contains("assignment.json:")
-    );
-    assert_eq!(both.notes[0].text(), "Finding: entry-names-dead-broker at assignment.json:1:1745.");
+    let cause = both.cause().unwrap().text();
+    assert!(cause.contains("kaas-3") && cause.contains("assignment.json:1:1745"), "{cause}");
     let main = (both.steps.iter()).filter(|step| step.heading == both.steps[0].heading);
     assert_eq!(
         Vec::from_iter(main.filter_map(|step| step.command.clone())),
@@ -183,9 +171,9 @@ fn an_answer_names_its_groups_and_has_one_remedy_for_all() {
     assert!(both.steps[3].prose().text().contains("producer_ids/kaas-3"));
 
     let files = answer("messy", "code=entry-*\ncode=fence-*");
-    assert!(files.reason.unwrap().text().contains(r#"include "bom", "#));
+    assert!(files.cause().unwrap().text().contains(r#""bom", "#));
     let mut repair = (files.steps.iter()).take_while(|step| step.heading == files.steps[0].heading);
-    assert!(repair.any(|step| step.prose().text().contains("other findings")));
+    assert!(repair.any(|step| step.prose().text().contains("other problems")));
 }
 
 #[test]
@@ -205,7 +193,8 @@ fn an_answer_says_to_wait_only_for_what_ends_by_itself() {
     for (name, ignored, urgency) in [
         ("messy", "", Urgency::ActNow),
         ("messy", &only_markers, Urgency::Check),
-        ("mid-rollout", "", Urgency::Wait),
+        ("mid-rollout", "", Urgency::Check),
+        ("mid-rollout", "code=broker-not-back", Urgency::Wait),
         // This copy lacks its modification times.
         ("healthy", "", Urgency::Check),
     ] {
@@ -231,7 +220,7 @@ fn a_rebalance_elsewhere_does_not_hide_a_stalled_group() {
     ];
     let (tables, extras) = Tables::read_copy(&files).ok().unwrap();
     let analysis = tables::Analysis::of_copy(&tables, &extras, &mut Ignore::default());
-    let answer = analysis.draft().finish().answer;
+    let answer = analysis.answer();
     assert_eq!(answer.urgency, Some(Urgency::ActNow));
     assert!(answer.conclusion.text().contains("\"mailer\" is stalled"));
     let lines = Overview::of_tables(&analysis).lines;
@@ -252,7 +241,7 @@ fn a_forced_recompute_names_the_working_groups_that_move() {
     // One is pinned twice, and the other to a draining broker. An ignored group moves too.
     for ignored in ["", "code=entry-names-unknown-broker", "code=entry-names-d*"] {
         let text = recompute_step(&answer("messy", ignored));
-        assert!(text.ends_with(r#"also moves "bean-import", "roaster-alarm"."#), "{text}");
+        assert!(text.ends_with(r#"(2): "bean-import", "roaster-alarm"."#), "{text}");
     }
 }
 
@@ -288,7 +277,7 @@ fn a_forced_recompute_counts_as_the_forecast_of_all_groups_does() {
             0 => None,
             count => Some(count),
         };
-        let text = recompute_step(&report.draft(&volume, None).finish().answer);
+        let text = recompute_step(&report.answer(&volume));
         let count = text.split(['(', ')']).nth(1).map(|n| n.parse().unwrap());
         assert_eq!(count, expected, "{text}");
     }
@@ -309,7 +298,8 @@ fn a_headline_about_transactions_or_producers_states_the_effect() {
         ("fences-refused", "duplicate records"),
     ] {
         let others = kinds.iter().map(|one| one.kind.name).filter(|other| *other != code);
-        let ignored = Vec::from_iter(others.map(|other| format!("code={other}")));
+        let ignored =
+            Vec::from_iter(others.chain(["broker-not-back"]).map(|other| format!("code={other}")));
         let headline = answer("messy", &ignored.join("\n")).conclusion.text();
         assert!(headline.contains(effect), "{code}: {headline}");
     }
@@ -319,6 +309,7 @@ fn a_headline_about_transactions_or_producers_states_the_effect() {
 fn a_headline_does_not_claim_a_coordinator_for_ignored_groups() {
     let kinds = LazyReport::of(&volume("messy"), Options::default()).findings_by_kind(0);
     let all = Vec::from_iter(kinds.iter().map(|one| format!("code={}", one.kind.name)));
-    let headline = answer("messy", &all.join("\n")).conclusion.text();
-    assert!(headline.starts_with("Degraded") && !headline.contains("coordinator"), "{headline}");
+    let answer = answer("messy", &all.join("\n"));
+    assert_eq!(answer.leading_harm().unwrap().kinds, ["broker-not-back"]);
+    assert!(!answer.conclusion.text().contains("coordinator"));
 }

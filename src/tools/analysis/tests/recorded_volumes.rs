@@ -23,7 +23,7 @@ fn each_snapshot_has_its_listed_findings() {
     for name in snapshots().keys() {
         let report = report(name);
         text += &format!("{name}: {:?}\n", report.verdict.status);
-        for line in &report.verdict.summary {
+        for line in &report.verdict.unchecked {
             text += &format!("  {}\n", line.text());
         }
         for finding in &report.findings {

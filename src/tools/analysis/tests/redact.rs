@@ -1,5 +1,6 @@
 //! Redaction removes every name and changes nothing else.
 
+use orrery_analysis::assessment::Conditions;
 use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_analysis::plan::{PlanOptions, parse_changes, rollout_of_volume};
@@ -80,10 +81,14 @@ fn removes_all_names_from_the_answer() {
     for name in ["healthy", "mid-rollout", "messy"] {
         let volume = volume(name);
         let mut analyzed = LazyReport::of(&volume, Options::default());
-        let before = sentences(analyzed.draft(&volume, None).finish().answer);
+        let before = sentences(analyzed.answer(&volume));
         let mut redaction = Redaction::of(&[&volume]);
         redaction.lazy_report(&mut analyzed);
-        let after = analyzed.draft(&volume, Some(&redaction)).finish().answer;
+        let after = Conditions::default()
+            .judge_volume(&volume, &analyzed, Some(&redaction))
+            .unwrap()
+            .situation
+            .compose();
         let names = names(&volume);
         assert!(names.iter().any(|name| contains_name(&before, name)));
         compare(&names, &before, &sentences(after));

@@ -4,10 +4,9 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use orrery_input::volume::Volume;
-use orrery_measure::answer::Step;
+use orrery_measure::answer::{Command, Step};
 use orrery_model::base::cast::usize_of;
 use orrery_model::base::collect::Collect;
-use orrery_model::base::messages::Message;
 use orrery_model::kaas::assignment::{Assignment, Health};
 use orrery_model::kaas::controller::{Inputs, recompute, rows};
 use orrery_model::kaas::movement::{Move, moves};
@@ -18,10 +17,12 @@ use super::Problem;
 use crate::detectors::kaas::counts::distinct_brokers;
 use crate::evidence::groups::Group;
 use crate::keys;
-use crate::registry::{self, Kind};
-use crate::remedy::{MOVED_NAMED_MAX, name_moved_groups};
-use crate::verdict::{Redact, SAMPLE_MAX, listing};
+use crate::redact::Redaction;
 use crate::volume::report::LazyReport;
+use crate::wording::{NAMES_MAX, listing};
+
+/// The moves of this many groups are forecast.
+const FORECASTS_MAX: usize = 50;
 
 /// Returns the moves that the next recompute causes for a range of groups, in id order. Groups are
 /// independent, so a caller can work in batches.
@@ -52,35 +53,28 @@ impl RecomputeForecast {
     /// A finding's steps, with the groups that they move.
     #[must_use]
     pub fn steps(&self, finding: &Problem) -> Vec<Step> {
-        let mut steps = finding.steps();
-        name_moved_groups(&mut steps, || self.moved(finding.kind));
-        steps
+        self.named_in(finding.steps())
     }
 
-    pub(super) fn redacted(mut self, redaction: Option<&dyn Redact>) -> Self {
+    pub(crate) fn redacted(mut self, redaction: Option<&Redaction>) -> Self {
         if let Some(redaction) = redaction {
-            let ids = self.0.iter_mut().flatten();
-            ids.for_each(|id| redaction.hide_name(id));
+            self.0.iter_mut().flatten().for_each(|id| redaction.replace(id));
         }
         self
     }
 
-    /// The groups, and a sentence on them. `kind` is that of the problem that the recompute repairs.
-    pub(super) fn moved(&self, kind: &Kind) -> (Vec<String>, Option<Message>) {
-        (self.0.clone().unwrap_or_default(), self.message(kind))
-    }
-
-    fn message(&self, kind: &Kind) -> Option<Message> {
-        match &self.0 {
-            None => Some(keys::STEP_MOVES_UNKNOWN.into()),
-            Some(ids)
-                if kind.is_like(registry::ENTRY_NAMES_DEAD_BROKER)
-                    && ids.len() <= MOVED_NAMED_MAX =>
-            {
-                listing(keys::STEP_ALSO_MOVES, ids)
-            }
-            Some(ids) => listing(keys::STEP_MOVES, ids),
+    /// Adds the groups, and a sentence on them, to the step that forces a recompute.
+    pub(crate) fn named_in(&self, mut steps: Vec<Step>) -> Vec<Step> {
+        if let Some(step) = steps.iter_mut().find(|step| step.command == Some(Command::Recompute)) {
+            step.notes.extend(
+                self.0.as_ref().map_or(Some(keys::STEP_MOVES_UNKNOWN.into()), |ids| {
+                    listing(keys::STEP_MOVES, ids)
+                }),
+            );
+            step.groups = self.0.clone().unwrap_or_default();
+            step.names_groups = step.groups.len() <= NAMES_MAX;
         }
+        steps
     }
 }
 
@@ -108,7 +102,7 @@ fn displaced(volume: &Volume, analyzed: &LazyReport) -> Option<Vec<String>> {
     let rehashes = rehashes(view);
     let broker = |at| Some(&*old.consumer_groups.get(usize_of(at))?.broker);
     let mut ids = Vec::new();
-    let mut forecasts = 0..SAMPLE_MAX;
+    let mut forecasts = 0..FORECASTS_MAX;
     for (at, group) in analyzed.groups.iter().enumerate() {
         let pins = match group.entries {
             Some(pins) => Some([broker(pins.first)?, broker(pins.last)?]),

@@ -8,6 +8,8 @@ pub(crate) mod forecast;
 mod notes;
 pub mod report;
 
+use crate::registry::{ENTRY_NAMES_DEAD_BROKER, ENTRY_NAMES_UNKNOWN_BROKER, NO_BROKER_ALIVE};
+use orrery_measure::answer::Answer;
 use orrery_measure::arguments::ArgumentError;
 use orrery_model::base::messages::Message;
 
@@ -32,6 +34,17 @@ pub mod diff {
     pub use crate::evidence::changes::volumes::LazyDiff;
     pub use crate::evidence::changes::volumes::is_older;
     pub use crate::evidence::changes::{DiffGaps, DiffTotals};
+}
+
+/// Whether the volume has the offsets that the steps of its answer save: it is whole, and the groups cannot commit.
+#[must_use]
+pub fn is_backup(volume: &Volume, answer: &Answer) -> bool {
+    let unserved = [ENTRY_NAMES_DEAD_BROKER, ENTRY_NAMES_UNKNOWN_BROKER, NO_BROKER_ALIVE];
+    answer
+        .leading_harm()
+        .is_some_and(|harm| unserved.iter().any(|kind| harm.kinds.contains(&kind.name)))
+        && volume.gaps().is_empty()
+        && !volume.lacks_offsets_files()
 }
 
 /// The `assignment.json` of a volume.

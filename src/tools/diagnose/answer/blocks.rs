@@ -11,7 +11,7 @@ use crate::{DiagnosedCause, Investigation, Line, Remark, keys};
 /// Unless all is wanted, a cause quotes this many lines, and a line this many characters.
 const LINES_MAX: usize = 3;
 const QUOTE_CHARS_MAX: usize = 320;
-const OTHERS_MAX: usize = 20;
+
 /// The length of `09:14:02.117`.
 const TIME_OF_DAY: usize = 12;
 
@@ -22,23 +22,16 @@ impl Investigation {
         markdown::text(self.blocks(Layout::whole(locale), false), 1)
     }
 
-    /// Unless all is wanted, each cause is described once, and its other groups get a row each.
+    /// The answer and the lines that show its first cause. Only with all parts does each further cause have its own answer.
     #[must_use]
     pub fn blocks(&self, layout: Layout, has_replays: bool) -> Vec<Block> {
         let layout = Layout { all: layout.has_sections(), ..layout };
-        let (mut blocks, mut described, mut others) = (Vec::new(), Vec::new(), Vec::new());
-        if self.causes.is_empty() {
-            blocks = self.answer().blocks(layout, None);
-        }
-        for (rank, found) in self.causes.iter().enumerate() {
-            if !layout.all && described.contains(&found.diagnosis.cause) {
-                others.push(found.row(layout));
-                continue;
-            }
-            described.push(found.diagnosis.cause);
+        let mut blocks =
+            if self.causes.is_empty() { self.answer().blocks(layout, None) } else { Vec::new() };
+        for (rank, found) in
+            self.causes.iter().enumerate().take(if layout.all { usize::MAX } else { 1 })
+        {
             let mut answer = if rank == 0 { self.answer() } else { found.answer() };
-            // Only the most urgent cause has its steps.
-            let is_brief = rank > 0 && !layout.all && !std::mem::take(&mut answer.steps).is_empty();
             let replay = has_replays.then(|| found.replay_at(rank));
             answer.notes.extend(replay.as_ref().and_then(|replay| replay.as_ref().err()).cloned());
             let mut own = found.blocks(&answer, layout);
@@ -48,19 +41,11 @@ impl Investigation {
                     .flatten()
                     .flat_map(|replay| as_section(replay.answer().blocks(layout, None))),
             );
-            own.extend(
-                is_brief.then(|| layout.withheld(orrery_measure::keys::ANSWER_OTHER_REPAIRS)),
-            );
             blocks.extend(if rank == 0 { own } else { as_section(own) });
         }
-        let columns = layout.columns(
-            &[keys::COLUMN_GROUP, keys::COLUMN_CAUSE, keys::COLUMN_MEMBER, keys::COLUMN_SOURCE],
-            &[],
+        blocks.extend(
+            (self.causes.len() > 1 && !layout.all).then(|| layout.withheld(keys::DIAGNOSE_OTHERS)),
         );
-        blocks.extend(layout.section(
-            keys::DIAGNOSE_OTHERS,
-            layout.short_table(columns, &others.into(), OTHERS_MAX),
-        ));
         for section in self.sections().into_iter().filter(|one| layout.all || !one.is_detail) {
             let texts = List::from_iter(
                 section.remarks.iter().map(|one| remark(one, section.explains, layout)),
@@ -112,26 +97,19 @@ impl DiagnosedCause {
             ),
             (keys::DIAGNOSE_CONSEQUENCES.into(), &found.consequences, 0),
         ] {
-            let shown = lines.iter().take(if layout.all { usize::MAX } else { limit });
-            if shown.len() > 0 {
+            let mut shown = Vec::from_iter(lines);
+            if !layout.all {
+                shown.dedup_by_key(|line| &line.text);
+                shown.truncate(limit);
+            }
+            if !shown.is_empty() {
                 details.extend([
                     layout.line(label, Style::Dim),
-                    Block::items(shown.map(|line| quote(line, layout))),
+                    Block::items(shown.into_iter().map(|line| quote(line, layout))),
                 ]);
             }
         }
-        [answer.blocks(layout, answer.harms.is_empty().then(|| found.cause.id())), apart(details)]
-            .concat()
-    }
-
-    fn row(&self, layout: Layout) -> Vec<String> {
-        let found = &self.diagnosis;
-        vec![
-            layout.named(found.group_id.as_deref()),
-            format!("{} ({})", found.cause.id(), layout.say(found.confidence.message())),
-            layout.named(found.member.as_deref()),
-            found.evidence.first().map(place).unwrap_or_default(),
-        ]
+        [answer.blocks(layout, None), apart(details)].concat()
     }
 }
 

@@ -9,9 +9,9 @@ use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::first_few;
 
-use crate::headline::Headline;
 use crate::incident::Cause;
 use crate::note::Note;
+use crate::verdict::Doubt;
 use crate::{Confidence, Investigation, Status, keys, seen};
 
 const LIMITS_MAX: usize = 8;
@@ -22,13 +22,6 @@ const NAMES_MAX: usize = 3;
 pub(super) fn add(investigation: &Investigation, answer: &mut Answer) {
     let first = investigation.causes.first();
     let is_stated = first.is_some_and(|first| first.diagnosis.confidence == Confidence::High);
-    if let count @ 2.. = u64_of(investigation.causes.len()) {
-        let causes = Message::new(keys::LIMIT_FURTHER_CAUSES)
-            .with("count", count)
-            .with("groups", investigation.affected_groups());
-        answer.limits.push(causes);
-    }
-
     // The headline, a section or a note already states each of the other doubts.
     let doubts = investigation.doubts.iter();
     let doubts =
@@ -36,8 +29,8 @@ pub(super) fn add(investigation: &Investigation, answer: &mut Answer) {
     let notes = doubts.chain(&investigation.notes).cloned();
     for note in notes.chain(investigation.other_errors()) {
         let explains = match note {
-            Note::Volume { .. } => !investigation.volumes.has_answers(),
-            Note::NeedsLongerLog | Note::TableLag => true,
+            Note::Volume { .. } => first.is_none() && investigation.snapshots.is_empty(),
+            Note::NeedsLongerLog => true,
             _ => false,
         };
         if matches!(note, Note::NeedsLog) {
@@ -85,10 +78,10 @@ fn is_limit(note: &Note, investigation: &Investigation, is_stated: bool) -> bool
         | Note::SkippedLines(_)
         | Note::ThinnedLines(_) => true,
         Note::TimelineCut { .. } | Note::ForeignLines(_) => false,
-        Note::Volume { .. } if investigation.volumes.has_answers() => false,
-        Note::Volume { .. } | Note::TableLag | Note::OtherErrors(_) => cause.is_none(),
+        Note::Volume { .. } if !investigation.snapshots.is_empty() => false,
+        Note::Volume { .. } | Note::OtherErrors(_) => cause.is_none(),
         Note::SharedExpiry { .. } => cause == Some(Cause::SessionTimeout),
-        Note::UnknownLines(_) if matches!(investigation.headline, Headline::UnknownLines) => false,
+        Note::UnknownLines(_) if investigation.doubt == Some(Doubt::UnknownLines) => false,
         _ => !is_stated,
     }
 }

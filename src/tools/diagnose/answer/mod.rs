@@ -1,92 +1,90 @@
-//! The answer to a diagnosis, and to each cause in it.
+//! What a diagnosis gives the composer: a problem for each cause and symptom, and those of its snapshots.
 
 mod blocks;
 mod candidates;
 mod effect;
 mod limits;
 mod sections;
-mod snapshots;
+
 mod steps;
 mod values;
 
 use orrery_analysis::remedy::CauseRemedy;
-use orrery_measure::answer::{Answer, GateStatus, Harm, Stage, Tone, Urgency, sentence, then};
-use orrery_model::base::collect::grouped;
+use orrery_measure::answer::{Answer, GateStatus, Stage, Tone, Urgency, then};
+use orrery_model::base::collect::Collect;
 use orrery_model::base::duration::approximate;
-use orrery_model::base::messages::Message;
+use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::first_few;
-use orrery_model::base::sort::Sort;
 use orrery_scenario::Flavor;
 
-use crate::headline::Headline;
 use crate::incident::{Case, Cause};
-use crate::{Confidence, DiagnosedCause, Investigation, Remark, Role, Status, keys};
+use crate::verdict::Doubt;
+use crate::{Confidence, DiagnosedCause, Investigation, Role, Status, keys};
+use orrery_analysis::compose::{Situation, Word};
+use orrery_analysis::problem::{Problem, Standing};
+use orrery_analysis::registry::Kind;
 
 pub use self::sections::Section;
-pub(crate) use self::snapshots::SnapshotAnswers;
+
+/// A symptom that no cause explains.
+static UNEXPLAINED: Kind = unexplained(Urgency::Check, keys::HEADLINE_UNEXPLAINED);
+/// The same, if a consumer has ended on it.
+static ENDED: Kind = unexplained(Urgency::ActNow, keys::HEADLINE_ENDED);
+
+const fn unexplained(urgency: Urgency, headline: Key) -> Kind {
+    Kind::of_log(
+        "unexplained",
+        None,
+        urgency,
+        Stage::Rest,
+        [keys::HARM_UNEXPLAINED, keys::HEADING_CANDIDATES, headline],
+    )
+}
 
 impl Investigation {
-    /// The answer of the most important cause, or else the status, with what the input leaves open.
+    /// The most urgent problem with its steps, the other problems, and what the input leaves open.
     #[must_use]
     pub fn answer(&self) -> Answer {
-        let mut answer = match (self.causes.first(), self.status) {
-            (Some(first), _) => first.answer(),
-            (None, Status::Healthy) => Answer::new(Tone::Ok, self.headline()),
-            (None, _) => {
-                let steps = candidates::of_symptoms(self);
-
-                let restart = (self.has_ended_consumer()).then(|| {
-                    CauseRemedy::new(keys::STEP_RESTART_ENDED, None).under(keys::HEADING_RESTART)
-                });
-                Answer {
-                    marks_code: !steps.is_empty(),
-                    urgency: restart.as_ref().map(|_| Urgency::ActNow),
-                    steps: restart
-                        .into_iter()
-                        .chain(steps.into_iter().map(|one| one.under(keys::HEADING_CANDIDATES)))
-                        .flat_map(CauseRemedy::steps)
-                        .collect(),
-                    ..Answer::new(Tone::Warning, self.headline())
-                }
-            }
+        let status = match self.status {
+            Status::Diagnosed => GateStatus::Failed,
+            Status::Healthy => GateStatus::Passed,
+            Status::Inconclusive | Status::Unrecognized => GateStatus::Unknown,
         };
-        let mut harms = self.harms();
-        harms.extend(self.unexplained_harm());
-        if let (None, Headline::Tables { answer: analysis, .. }) =
-            (self.causes.first(), &self.headline)
-            && !self.volumes.has_answers()
+        let mut all = Situation::new(Word::Urgency, status, self.summary.clone());
+        // A snapshot has more to say about the outage that it shows.
+        let is_of_snapshot = |found: &DiagnosedCause| {
+            found.volume.is_some() && self.snapshots.iter().any(|(file, _)| *file == found.volume)
+        };
+        for (rank, found) in
+            self.causes.iter().enumerate().filter(|(_, found)| !is_of_snapshot(found))
         {
-            // Without a known cause, tables need what `analyze` advises for them.
-            answer.tone = analysis.tone;
-            answer.urgency = analysis.urgency;
-            answer.steps.clone_from(&analysis.steps);
-            answer.target = self.target.clone();
+            let (problem, notes) = found.problem();
+            // A further cause has its steps in its own answer.
+            all.problems.push(if rank == 0 { problem } else { problem.repaired_by([]) });
+            all.own.notes.extend(notes.into_iter().filter(|_| rank == 0));
         }
-        snapshots::add(self, &mut answer, &mut harms);
-        answer = answer.with_harms(harms);
-        limits::add(self, &mut answer);
-        let is_open = matches!(self.headline, Headline::Harmless | Headline::ValidSettings);
-        answer.urgency = match (self.status, answer.urgency) {
-            // A pass with a limit asks for nothing, and does not claim that nothing is wrong.
-            (Status::Healthy, None) => {
-                (!is_open && answer.limits.is_empty()).then_some(Urgency::Nothing)
-            }
-            (Status::Healthy, urgency) => urgency,
-            (_, None | Some(Urgency::Nothing)) => Some(Urgency::Check),
-            (_, urgency) => urgency,
-        };
-        let symptoms = self.remarks_in(Role::Unexplained);
-        let mut groups = Vec::from_iter(symptoms.flat_map(|remark| &remark.group_id));
-        groups.order();
-        groups.dedup();
-        let mut key = keys::SYMPTOMS_IN;
-        if groups.is_empty() {
-            (key, groups) = (keys::GROUPS_READ, self.groups.iter().collect());
+        all.problems.extend(self.symptoms());
+        all.own.marks_code = !all.problems.is_empty();
+        let at =
+            if self.causes.first().is_some_and(is_of_snapshot) { 0 } else { all.problems.len() };
+        all.problems
+            .splice(at..at, self.snapshots.iter().flat_map(|(_, own)| own.problems.clone()));
+        for (_, own) in &self.snapshots {
+            all.unbuilt.extend_from_slice(&own.unbuilt);
+            all.own.notes.extend_from_slice(&own.coverage.assumed);
+            all.first_steps.extend_from_slice(&own.first_steps);
+            all.own.limits.extend(own.coverage.missing.iter().chain(&own.own.limits).cloned());
         }
-        let names = first_few(groups.into_iter().map(|id| effect::name(id)), 3);
-        let affected = Message::new(key).naming("names", names);
-        answer.reason = answer.reason.or(affected);
-        answer
+        (all.own.tone, all.own.target) = (Tone::Ok, self.target.clone());
+        limits::add(self, &mut all.own);
+        // A pass with a limit asks for nothing, and does not claim that nothing is wrong.
+        let is_clear = status == GateStatus::Passed
+            && self.doubt != Some(Doubt::OnlySettings)
+            && all.own.limits.is_empty();
+        all.own.urgency = is_clear.then_some(Urgency::Nothing);
+        let names = first_few(self.groups.iter().map(|id| effect::name(id)), 3);
+        all.coverage.read.extend(Message::new(keys::GROUPS_READ).naming("names", names));
+        all.compose()
     }
 
     /// The exit code that says what the first line of the answer says: 0 to go on, 1 for a fault, and 2 if the input does not tell.
@@ -104,42 +102,25 @@ impl Investigation {
         status.exit_code()
     }
 
-    /// One for each cause, with its effect on each group.
-    fn harms(&self) -> Vec<Harm> {
-        // A volume lists its own harms.
-        let causes = self.causes.iter().filter(|found| !self.volumes.includes(found));
-        let by_cause = grouped(causes.map(|found| {
-            ((found.diagnosis.cause.id(), found.case.and_then(|case| case.entry)), found)
-        }));
-        let harms = by_cause.into_iter().enumerate().filter_map(|(rank, ((id, _), all))| {
-            let first = all.first()?;
-            let is_one_kind = all.iter().all(|found| found.title() == first.title());
-            let heading = Case::heading(first.case.filter(|_| is_one_kind), first.diagnosis.cause);
-            let urgency = all.iter().map(|found| found.urgency()).min()?;
-            let is_sure = |found: &&DiagnosedCause| found.effect().0 == Tone::Error;
-            let tone = if all.iter().any(is_sure) { Tone::Error } else { Tone::Warning };
-            let facts = all.iter().map(|found| sentence(found.effect().1));
-            Some(
-                Harm::of_log(id, heading, urgency, tone, facts)
-                    .described_if(rank == 0 && all.len() == 1),
-            )
-        });
-        harms.collect()
-    }
-
-    /// The symptoms that no cause explains.
-    fn unexplained_harm(&self) -> Option<Harm> {
-        let symptom = |remark: &Remark| match &remark.group_id {
-            Some(id) => Message::new(keys::SYMPTOM_OF_GROUP)
-                .with("group", effect::name(id))
-                .with("symptom", vec![remark.text.clone()]),
-            None => remark.text.clone(),
-        };
-        let mut facts = Vec::from_iter(self.remarks_in(Role::Unexplained).map(symptom));
-        facts.dedup();
-        let words = [keys::HARM_UNEXPLAINED, keys::HEADING_CANDIDATES].map(Message::new);
-        (!facts.is_empty())
-            .then(|| Harm::of_log("unexplained", words, Urgency::Check, Tone::Warning, facts))
+    /// The symptoms that no cause explains. Without any cause, it has the steps that check the usual ones.
+    fn symptoms(&self) -> Option<Problem> {
+        let has_ended = self.causes.is_empty() && self.has_ended_consumer();
+        let restart = has_ended
+            .then(|| CauseRemedy::new(keys::STEP_RESTART_ENDED, None).under(keys::HEADING_RESTART));
+        let checks =
+            self.causes.is_empty().then(|| candidates::of_symptoms(self)).into_iter().flatten();
+        let steps = Vec::from_iter(restart.into_iter().chain(checks).flat_map(CauseRemedy::steps));
+        let (kind, standing) =
+            if has_ended { (&ENDED, Standing::Known) } else { (&UNEXPLAINED, Standing::Unknown) };
+        // Each has its sentence beside its line.
+        let mut symptoms = self.remarks_in(Role::Unexplained).peekable();
+        symptoms.peek()?;
+        let groups = symptoms.filter_map(|remark| remark.group_id.as_deref()).into_set();
+        let names = first_few(groups.into_iter().map(effect::name), 3);
+        let text = Message::new(keys::SYMPTOMS_IN)
+            .naming("names", names)
+            .unwrap_or_else(|| keys::SYMPTOMS_BELOW.into());
+        Some(Problem::of(kind, standing, text).repaired_by(steps))
     }
 }
 
@@ -147,36 +128,46 @@ impl DiagnosedCause {
     /// The effect on the group's consumers, what shows it, and what to do.
     #[must_use]
     pub fn answer(&self) -> Answer {
-        let (tone, conclusion) = self.effect();
+        let mut own = Situation::new(Word::Urgency, GateStatus::Failed, self.title());
+        let (problem, notes) = self.problem();
+        own.problems.push(problem);
+        (own.own.notes, own.own.target, own.own.marks_code) = (notes, self.target.clone(), true);
+        own.compose()
+    }
+
+    /// It as a problem, and the advice that is no step.
+    fn problem(&self) -> (Problem, Vec<Message>) {
         let (reason, values) = values::of_slow_poll(self).unzip();
-        let mut reason = reason.unwrap_or_else(|| self.diagnosis.summary.clone());
-        if let Some((count, within)) = self.timer.and_then(|timer| timer.recurrence) {
-            let often = Message::new(keys::TIMER_RECURS).with("count", count);
-            reason = then(reason, often.with("time", vec![approximate(within)]));
-        }
-        let named = |name| Message::new(keys::NAMED_SETTING).with("setting", name);
-        let setting = self.setting.as_deref().map(named);
-        let reason = setting.into_iter().chain(self.outcome()).fold(reason, then);
+        let often = self.timer.and_then(|timer| timer.recurrence).map(|(count, within)| {
+            Message::new(keys::TIMER_RECURS)
+                .with("count", count)
+                .with("time", vec![approximate(within)])
+        });
+        let setting = self
+            .setting
+            .as_deref()
+            .map(|name| Message::new(keys::NAMED_SETTING).with("setting", name));
+        let reason = reason.unwrap_or_else(|| self.diagnosis.summary.clone());
+        let reason = often.into_iter().chain(setting).chain(self.outcome()).fold(reason, then);
         let (steps, notes) = steps::of(self, values.unwrap_or_default());
-        Answer {
-            urgency: Some(self.urgency()),
-            reason: Some(reason),
-            steps,
-            notes,
-            target: self.target.clone(),
-            marks_code: true,
-            ..Answer::new(tone, conclusion)
-        }
+        let standing = if self.diagnosis.confidence == Confidence::Low {
+            Standing::Unknown
+        } else {
+            Standing::Known
+        };
+        let problem =
+            Problem::of(self.diagnosis.cause.kind(), standing, reason).headed_by(self.effect());
+        (problem.in_log(self.urgency(), self.heading()).repaired_by(steps), notes)
     }
 
     /// The effect on the group's consumers, hedged by the confidence.
-    fn effect(&self) -> (Tone, Message) {
+    fn effect(&self) -> Message {
         let effect = effect::of(self);
         let hedged = |key| Message::new(key).with("effect", vec![effect.clone()]);
         match self.diagnosis.confidence {
-            Confidence::High => (Tone::Error, effect),
-            Confidence::Medium => (Tone::Error, hedged(keys::ANSWER_LIKELY)),
-            Confidence::Low => (Tone::Warning, hedged(keys::ANSWER_POSSIBLY)),
+            Confidence::High => effect,
+            Confidence::Medium => hedged(keys::ANSWER_LIKELY),
+            Confidence::Low => hedged(keys::ANSWER_POSSIBLY),
         }
     }
 

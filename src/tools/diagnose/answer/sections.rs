@@ -2,8 +2,8 @@
 
 use orrery_model::base::messages::Message;
 
-use crate::headline::Headline;
 use crate::remark_kind::RemarkKind;
+use crate::verdict::Doubt;
 use crate::{Investigation, Remark, keys};
 
 /// Remarks of one kind.
@@ -41,7 +41,7 @@ impl Investigation {
         }
         let harmless = by_reason.into_iter().map(|(_, remark)| remark).collect();
         let has_cause = !self.causes.is_empty();
-        let is_harmless = matches!(self.headline, Headline::Harmless);
+        let is_harmless = self.doubt == Some(Doubt::Harmless);
         let section = |title, remarks, explains, is_detail| Section {
             title: Message::new(title),
             remarks,

@@ -45,7 +45,7 @@ fn a_stated_cause_has_its_effect_one_reason_and_the_fix_first() {
         r#"Client "consumer-invoice-mailer-1" dropped out of group "invoice-mailer", so records can be processed twice"#
     );
     assert_eq!(
-        answer.reason.as_ref().unwrap().text(),
+        answer.cause().unwrap().text(),
         "It did not poll for about 337 s, assuming the default limit of 300 s. The log then shows a join."
     );
     assert!(
@@ -487,7 +487,7 @@ fn a_headline_has_the_name_that_the_figure_has() {
 #[test]
 fn a_move_implies_neither_a_failed_commit_nor_a_rejoin() {
     let moved = String::from_utf8(case("logs/first/40/input.log")).unwrap();
-    let reason = |log: &str| investigate(&[log]).answer().reason.unwrap().text();
+    let reason = |log: &str| investigate(&[log]).answer().cause().unwrap().text();
     assert!(reason(&moved).ends_with("On Apache Kafka, a move needs no rejoin."));
     assert!(!investigate(&[&moved]).answer().conclusion.text().contains("commit"));
     assert!(values(&[&moved]).ends_with("--describe --group=ginger-3"));

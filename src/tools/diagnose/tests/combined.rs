@@ -52,14 +52,9 @@ impl Recorded {
         match &self.0 {
             Contents::Volume(volume) => {
                 let options = report::Options { now: extras.time, ..report::Options::default() };
-                LazyReport::of_copy(volume, extras, options, none)
-                    .draft(volume, None)
-                    .finish()
-                    .answer
+                LazyReport::of_copy(volume, extras, options, none).answer(volume)
             }
-            Contents::Tables(tables) => {
-                tables::Analysis::of_copy(tables, extras, none).draft().finish().answer
-            }
+            Contents::Tables(tables) => tables::Analysis::of_copy(tables, extras, none).answer(),
         }
     }
 
@@ -70,14 +65,18 @@ impl Recorded {
         let planned = match &self.0 {
             Contents::Volume(volume) => {
                 let changes = plan::parse_changes(restart, volume.accepted()?).ok()?;
-                plan::answered_rollout(volume, &self.1, &changes, &options, none, None, &|| ())
-                    .ok()?
+                plan::answered_rollout(volume, &self.1, &changes, &options, none).ok()?
             }
             Contents::Tables(tables) => {
                 let planner =
                     KafkaPlanner::of_copy(tables, &self.1, &json::parse(restart).unwrap(), none)
                         .ok()?;
-                planner.answered_rollout(&options, false, &|| ()).ok()?
+                orrery_model::sim::complete(planner.answered(
+                    &options,
+                    false,
+                    &orrery_model::sim::Uninterrupted,
+                ))
+                .ok()?
             }
         };
         Some(planned.answer)
@@ -180,19 +179,22 @@ fn all_commands_name_what_holds_a_restart() {
         let holds = Names::from_iter(
             problems.iter().filter(|one| one.holds_restart()).map(|one| one.kind.name),
         );
-        // An analysis says in its conclusion, and not as a harm, that a rollout is running.
+        // A guard waits for a rollout that is running.
         let listed = &holds - &Names::from([registry::ROLLOUT_UNFINISHED.name]);
         for (command, found) in
             [("analyze", names(&recorded.analyze())), ("diagnose", diagnosed(&[&path]))]
         {
-            assert_eq!(&listed - &found, Names::new(), "{command} {path:?}");
+            assert_eq!(&holds - &found, Names::new(), "{command} {path:?}");
         }
         if let Some(answer) = recorded.plan() {
             assert_eq!(&holds - &names(&answer), Names::new(), "plan {path:?}");
             let first = answer.conclusion.text();
+            let is_of_cluster = answer
+                .leading_harm()
+                .is_some_and(|harm| harm.urgency != orrery_measure::answer::Urgency::Foreseen);
             assert!(
                 first.starts_with("No-go")
-                    || first.starts_with("Hold the restart") != holds.is_empty(),
+                    || (first.starts_with("Hold") && is_of_cluster) != holds.is_empty(),
                 "{first} {path:?}"
             );
         }

@@ -11,7 +11,7 @@ fn reason(cause: &str, redact: bool) -> String {
         "09:00:05 ERROR Error deserializing VALUE for partition t-0 at offset 7.\nCaused by: com.acme.FormatException: {cause}"
     );
     let answer = inputs(&[log]).investigate(Options { redact }).answer();
-    answer.reason.unwrap().text_in(Locale::English)
+    answer.cause().unwrap().text_in(Locale::English)
 }
 
 #[test]

@@ -7,7 +7,7 @@ const JAVA: &str = "INFO [Consumer clientId=c, groupId=g]";
 fn said(log: impl AsRef<[u8]>) -> String {
     let answer = investigate(&[log]).answer();
     let steps = answer.steps.iter().map(|step| step.prose());
-    Vec::from_iter(answer.reason.iter().cloned().chain(steps).map(|text| text.text())).join("\n")
+    Vec::from_iter(answer.cause().into_iter().chain(steps).map(|text| text.text())).join("\n")
 }
 
 fn kafkajs(fields: &str) -> String {

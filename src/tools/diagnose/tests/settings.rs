@@ -41,7 +41,7 @@ fn secrets_reach_no_output() {
     let report = diagnose(&files);
     assert_eq!(
         outline(&report),
-        "g invalid-session-timeout - Medium; i poll-timeout c High; unexplained-error"
+        "i poll-timeout c High; g invalid-session-timeout - Medium; unexplained-error"
     );
     for locale in [Locale::English, Locale::Chinese] {
         let output = format!("{report:?} {}", super::investigate(&files).markdown(locale));

@@ -1,9 +1,12 @@
 //! Checks the figure of two copies against the numbers from which their files are written.
 
+use orrery_analysis::difference::{Compared, Request};
+use orrery_analysis::evidence::{Evidence, Snapshot};
+use orrery_analysis::tables::TrendConditions;
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
-use orrery_analysis::difference::overview::{Copies, Given, Overview, Pair};
+use orrery_analysis::difference::overview::{Copies, Overview, Pair};
 use orrery_figure::{Figure, Frame};
 use orrery_input::tables::Tables;
 use orrery_input::volume::{File, Volume};
@@ -137,7 +140,14 @@ fn generate(seed: u64) -> (Overview, Truth) {
 fn compare(files: [Vec<File>; 2], is_kafka: bool) -> Overview {
     let of = |pair: Pair<'_>| {
         assert_eq!((pair.is_one_set(), pair.seems_reversed()), (false, false));
-        Overview::of(pair, Given::default()).unwrap()
+        let [before, after] = [0, 1].map(|at| match pair.copies {
+            Copies::Volumes(both) => Snapshot::of_volume(both[at], pair.extras[at]),
+            Copies::Tables(both) => Snapshot::of_tables(both[at], pair.extras[at]),
+        });
+        let request =
+            Request { conditions: Some(TrendConditions::ONLY_WORSE), ..Request::default() };
+        Overview::of(&Compared::of(Evidence::of(before, after), request).unwrap(), pair, None)
+            .unwrap()
     };
     if is_kafka {
         let [old, new] = files.map(|files| Tables::read_copy(&files).unwrap());

@@ -1,11 +1,12 @@
 //! The report on a kaas volume.
 
+use orrery_input::copy::Extras;
 use std::rc::Rc;
 
 use orrery_analysis::redact::Redaction;
-use orrery_analysis::verdict::Redact;
+
 use orrery_analysis::volume::report::{
-    BrokerReport, GroupReport, LazyReport, Options, Totals, TransactionReport,
+    BrokerReport, GroupReport, LazyReport, Totals, TransactionReport,
 };
 use orrery_input::volume::Volume;
 use orrery_model::base::json;
@@ -15,8 +16,8 @@ use orrery_scenario::Flavor;
 use serde::Serialize;
 
 use super::{AnalyzeOptions, Assessment};
-use crate::layout::report::Details;
-use crate::{Error, Snapshot, keys, layout};
+use crate::layout::report::{Details, Table};
+use crate::{Error, keys, layout};
 
 /// The report on a kaas volume.
 #[derive(Clone, Debug, Serialize)]
@@ -57,20 +58,20 @@ pub struct KaasReport {
 }
 
 pub(super) fn report(
-    snapshot: &Snapshot,
     volume: &Rc<Volume>,
-    mut options: AnalyzeOptions,
+    extras: &Extras,
+    mut analyzed: LazyReport,
+    options: &AnalyzeOptions,
 ) -> Result<KaasReport, Error> {
-    let facts = snapshot
-        .completed(Options { now: options.now, transaction_slots: options.transaction_slots });
-    let mut analyzed = LazyReport::of_copy(volume, snapshot.extras(), facts, &mut options.ignore);
     let mut redaction = options.redact.then(|| Redaction::of(&[&**volume]));
     if let Some(redaction) = &mut redaction {
         redaction.lazy_report(&mut analyzed);
     }
-    let hidden = redaction.as_ref().map(|redaction| -> &dyn Redact { redaction });
-    let judged =
-        options.fail_on.judge_volume(volume, &analyzed, hidden).map_err(Error::of("failOn"))?;
+
+    let judged = options
+        .fail_on
+        .judge_volume(volume, &analyzed, redaction.as_ref())
+        .map_err(Error::of("failOn"))?;
     let (report, kinds) = (analyzed.report.clone(), analyzed.findings_by_kind(usize::MAX));
     let source = Rc::new((volume.clone(), analyzed, redaction));
     let kinds = kinds.into_iter().map(|kind| {
@@ -96,21 +97,16 @@ pub(super) fn report(
         groups
     });
     let details = Details {
+        overview: Table::Brokers,
         kinds: kinds.collect(),
         counts: [report.totals.errors, report.totals.warnings],
         pseudonyms: options.redact.then_some(keys::ANALYZE_REDACTED),
         tables: layout::kaas::tables(report.clone(), groups.clone()),
     };
-    let target = snapshot.extras().target().unless_redacted(options.redact);
+
     Ok(KaasReport {
         system: Flavor::Kaas,
-        assessment: Assessment::new(
-            (judged, report.verdict),
-            || source.1.problems(volume),
-            target,
-            details,
-            &options,
-        ),
+        assessment: Assessment::new((judged, report.verdict), extras, details, options),
         kaas_version: volume.version.known(),
         snapshot_time: report.snapshot_time,
         transaction_slots: report.transaction_slots,

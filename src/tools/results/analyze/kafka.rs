@@ -17,7 +17,7 @@ use orrery_scenario::Flavor;
 use serde::Serialize;
 
 use super::{AnalyzeOptions, Assessment};
-use crate::layout::report::Details;
+use crate::layout::report::{Details, Table};
 use crate::{keys, layout};
 
 /// The report on an Apache Kafka cluster. A value is null if the tables do not show it.
@@ -79,13 +79,9 @@ pub struct KafkaGroupReport {
 pub(super) fn report(
     tables: &Rc<Tables>,
     extras: &Extras,
-    mut options: AnalyzeOptions,
+    mut analysis: Analysis<'_>,
+    options: &AnalyzeOptions,
 ) -> KafkaReport {
-    let redacted = options.redact.then(|| Tables::redacted_copies([(&**tables, extras)]));
-    let redacted = redacted.map(|[(tables, extras)]| (Rc::new(tables), extras));
-    let (tables, extras) =
-        redacted.as_ref().map_or((tables, extras), |(tables, extras)| (tables, extras));
-    let mut analysis = Analysis::of_copy(tables, extras, &mut options.ignore);
     let judged = options.fail_on.judge_tables(&analysis);
     let totals = KafkaTotals {
         counts: analysis.report.totals,
@@ -95,6 +91,11 @@ pub(super) fn report(
     let report = &analysis.report;
     let kinds = report.findings.chunk_by(|one, next| one.kind == next.kind);
     let details = Details {
+        overview: if tables.offsets_topic.is_some() || states.is_empty() {
+            Table::Brokers
+        } else {
+            Table::Groups
+        },
         kinds: kinds.map(|findings| findings.to_vec().into()).collect(),
         counts: [report.totals.errors, report.totals.warnings],
         pseudonyms: options.redact.then_some(keys::KAFKA_REDACTED),
@@ -105,13 +106,7 @@ pub(super) fn report(
         |load: &BrokerReport| KafkaBrokerReport { health: health(&load.id), load: load.clone() };
     KafkaReport {
         system: Flavor::Kafka,
-        assessment: Assessment::new(
-            (judged, report.verdict.clone()),
-            || analysis.problems(),
-            extras.target(),
-            details,
-            &options,
-        ),
+        assessment: Assessment::new((judged, report.verdict.clone()), extras, details, options),
         totals,
         lag: report.lag.clone(),
         files: report.files.clone(),

@@ -3,16 +3,23 @@
 mod kaas;
 mod kafka;
 
+use orrery_analysis::registry::Severity;
+use orrery_analysis::tables::Analysis;
+use orrery_analysis::volume::report::{LazyReport, Options};
+use orrery_input::copy::Extras;
+use orrery_input::tables::Tables;
+use orrery_input::volume::Volume;
+use orrery_model::localize_fields;
 use std::num::NonZeroU32;
+use std::rc::Rc;
 
+use orrery_analysis::assessment::{Conditions, Judged, Status, Verdict};
 use orrery_analysis::guard::Contents;
-use orrery_analysis::ignore::{Ignore, Ignored, accepting};
+use orrery_analysis::ignore::{Ignore, Ignored};
 use orrery_analysis::judge::Gate;
-use orrery_analysis::problem::{Finding, Problem};
-use orrery_analysis::verdict::{Conditions, Judged, Verdict};
-use orrery_measure::answer::Target;
+use orrery_analysis::problem::Finding;
 use orrery_model::base::list::List;
-use orrery_model::base::messages::Locale;
+use orrery_model::base::messages::{Locale, Message};
 use orrery_model::base::time::WallTime;
 use serde::Serialize;
 
@@ -55,7 +62,7 @@ pub struct Assessment {
     pub answer: Answer,
     /// Whether to go on, under the given conditions.
     pub gate: Gate,
-    pub verdict: Verdict,
+    pub verdict: SnapshotVerdict,
     /// Present with the option `ignore`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
@@ -65,7 +72,63 @@ pub struct Assessment {
     pub findings: List<Finding>,
 }
 
+/// The overall state of a snapshot.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+#[serde(rename_all = "camelCase")]
+pub struct SnapshotVerdict {
+    /// The result of `requireHealthy`, with its cause.
+    pub status: Status,
+    /// The conclusion of the answer.
+    #[serde(serialize_with = "Message::as_text")]
+    pub headline: Message,
+    /// What this snapshot does not allow to be judged.
+    #[serde(serialize_with = "Message::as_texts")]
+    pub unchecked: Vec<Message>,
+    /// The worst severity that the checks in `unchecked` can report. Null if all checks ran.
+    pub unchecked_severity: Option<Severity>,
+}
+
+localize_fields!(SnapshotVerdict: headline, unchecked);
+
 impl Report {
+    /// The last step of [`analyze`], for a front end that has made the analysis in steps of its own.
+    ///
+    /// # Errors
+    /// A condition is about lag.
+    #[doc(hidden)]
+    pub fn of_volume(
+        volume: &Rc<Volume>,
+        extras: &Extras,
+        analyzed: LazyReport,
+        options: &AnalyzeOptions,
+    ) -> Result<Self, Error> {
+        Ok(Self::Kaas(kaas::report(volume, extras, analyzed, options)?.into()))
+    }
+
+    /// The same for tables.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn of_tables(
+        tables: &Rc<Tables>,
+        extras: &Extras,
+        analysis: Analysis<'_>,
+        options: &AnalyzeOptions,
+    ) -> Self {
+        Self::Kafka(kafka::report(tables, extras, analysis, options).into())
+    }
+
+    /// The same with its answer in another language.
+    #[must_use]
+    pub fn in_locale(mut self, locale: Locale) -> Self {
+        let own = match &mut self {
+            Self::Kaas(report) => &mut report.assessment,
+            Self::Kafka(report) => &mut report.assessment,
+        };
+        own.answer = own.answer.in_locale(locale);
+        self
+    }
+
     /// The answer, the gate and the findings.
     #[must_use]
     pub fn assessment(&self) -> &Assessment {
@@ -82,40 +145,52 @@ impl Report {
 /// A condition is about lag, which a volume does not show, or `ignore` is combined with `redact`.
 pub fn analyze(snapshot: &Snapshot, mut options: AnalyzeOptions) -> Result<Report, Error> {
     options.ignore = options.ignore.unless_redacted(options.redact).map_err(Error::of("ignore"))?;
-    Ok(match snapshot.contents() {
-        Contents::Volume(volume) => Report::Kaas(kaas::report(snapshot, volume, options)?.into()),
-        Contents::Tables(tables) => {
-            Report::Kafka(kafka::report(tables, snapshot.extras(), options).into())
+    match snapshot.contents() {
+        Contents::Volume(volume) => {
+            let facts = snapshot.completed(Options {
+                now: options.now,
+                transaction_slots: options.transaction_slots,
+            });
+            let analyzed =
+                LazyReport::of_copy(volume, snapshot.extras(), facts, &mut options.ignore);
+            Report::of_volume(volume, snapshot.extras(), analyzed, &options)
         }
-    })
+        Contents::Tables(tables) => {
+            let redacted =
+                options.redact.then(|| Tables::redacted_copies([(&**tables, snapshot.extras())]));
+            let redacted = redacted.map(|[(tables, extras)]| (Rc::new(tables), extras));
+            let (tables, extras) = redacted
+                .as_ref()
+                .map_or((tables, snapshot.extras()), |(tables, extras)| (tables, extras));
+            let analysis = Analysis::of_copy(tables, extras, &mut options.ignore);
+            Ok(Report::of_tables(tables, extras, analysis, &options))
+        }
+    }
 }
 
 impl Assessment {
-    fn new<I: IntoIterator<Item = Problem>>(
+    fn new(
         (judged, verdict): (Judged, Verdict),
-        problems: impl FnOnce() -> I,
-        target: Target,
+        extras: &Extras,
         details: Details,
         options: &AnalyzeOptions,
     ) -> Self {
-        let mut found = judged.found.clone();
-        found.answer = found.answer.at(target);
-        if !options.redact {
-            found.answer = accepting(found.answer, &judged.culprits(problems));
-        }
-        let (described, relevant) = (found.finding.as_ref().map(|one| one.kind), found.tables());
+        let target = Extras::target_of(&[extras], Vec::new(), options.ignore.texts())
+            .unless_redacted(options.redact);
+        let answer = options.ignore.noted(judged.situation.compose().at(target));
         Self {
             gate: judged.gate,
-            verdict,
+            verdict: SnapshotVerdict {
+                status: verdict.status,
+                headline: answer.conclusion.clone(),
+                unchecked: verdict.unchecked,
+                unchecked_severity: verdict.unchecked_severity,
+            },
             ignored: ignored(&options.ignore),
             findings: List::concat(details.kinds.clone()).map(|problem| Finding::from(&problem)),
-            answer: Answer::with_document(
-                options.ignore.noted(found.answer),
-                options.lang,
-                move |answer, layout, names| {
-                    details.document(answer, described, &relevant, layout, names)
-                },
-            ),
+            answer: Answer::with_document(answer, options.lang, move |answer, layout, names| {
+                details.document(answer, layout, names)
+            }),
         }
     }
 }

@@ -28,16 +28,16 @@ pub struct Details {
     pub are_partial: [bool; 2],
 }
 
+/// Unless all is wanted, a table has this many offsets.
+const OFFSETS_MAX: usize = 10;
+
 impl Details {
     /// The lists are in the order of their importance. A short document has only the first, or all that got worse.
     pub fn document(&self, answer: &Answer, layout: Layout, names: &[String]) -> Doc {
         let [open, known, changes] = self.unsaid(answer, layout).map(|texts| layout.items(&texts));
         let [lost, reset] = self.offsets.each_ref().map(|changes| offset_table(changes, layout));
-        let mut lists = vec![
-            layout.section(keys::DIFF_LOST, lost),
-            layout.section(keys::DIFF_RESET, reset),
-            layout.section(keys::DIFF_OTHER_PROBLEMS, open),
-        ];
+        let mut lists =
+            vec![layout.section(keys::DIFF_LOST, lost), layout.section(keys::DIFF_RESET, reset)];
         lists.retain(|blocks| !blocks.is_empty());
         // The moves are what a series is given for.
         let is_series = self.steps.len() > 1;
@@ -51,13 +51,14 @@ impl Details {
             (false, false) => 1,
         };
         lists.extend([
-            layout.section(keys::DIFF_CHANGES, changes),
-            layout.section(keys::DIFF_KNOWN, known),
             layout.section(
                 keys::KAFKA_LAG,
                 self.groups.iter().flat_map(|groups| lag_table(groups, layout)),
             ),
             moves,
+            layout.section(keys::DIFF_OTHER_PROBLEMS, open),
+            layout.section(keys::DIFF_CHANGES, changes),
+            layout.section(keys::DIFF_KNOWN, known),
         ]);
         lists.extend(self.only_headings().into_iter().zip(&self.only).map(|(key, ids)| {
             let names = layout.items(&ids.map(move |id| layout.named(&*id)));
@@ -67,6 +68,7 @@ impl Details {
 
         let mut blocks = answer.blocks(Layout { all: layout.has_sections(), ..layout }, None);
         let compared = between(self.pair, names)
+            .filter(|_| is_series || layout.has_sections())
             .map(|paths| Message::new(keys::DIFF_COMPARED).with("paths", paths));
         blocks.extend(apart(compared.map(|text| layout.line(text, Style::Dim))));
         for (index, list) in lists.into_iter().enumerate() {
@@ -83,7 +85,7 @@ impl Details {
     /// What neither the answer nor a table of offsets has: the problems that stop the gate, the old ones, and the changes.
     fn unsaid(&self, answer: &Answer, layout: Layout) -> [List<String>; 3] {
         let text = |message: &Message| message.text_in(layout.locale);
-        let harms = answer.listed_harms().into_iter().flat_map(|(_, harms)| harms);
+        let harms = answer.harms.iter();
         let said = Vec::from_iter(
             answer.reason.iter().chain(harms.flat_map(|harm| &harm.facts)).map(text),
         );
@@ -173,7 +175,11 @@ fn offset_table(changes: &List<OffsetChange>, layout: Layout) -> Vec<Block> {
         ]
     });
     let numbers = [keys::COLUMN_PARTITION, keys::COLUMN_BEFORE, keys::COLUMN_AFTER];
-    layout.table(layout.columns(&[keys::COLUMN_GROUP, keys::COLUMN_TOPIC], &numbers), &rows)
+    layout.short_table(
+        layout.columns(&[keys::COLUMN_GROUP, keys::COLUMN_TOPIC], &numbers),
+        &rows,
+        OFFSETS_MAX,
+    )
 }
 
 fn lag_table(groups: &List<GroupTrend>, layout: Layout) -> Vec<Block> {

@@ -1,7 +1,7 @@
 //! The tables of a volume, and the explanation of one of its groups.
 
 use orrery_analysis::registry::ENTRY_WITHOUT_OFFSETS_FILE;
-use orrery_analysis::verdict::Table;
+
 use orrery_analysis::volume::report::{GroupReport, Report};
 use orrery_measure::answer::{Layout, count};
 use orrery_measure::explain::Explanation;
@@ -11,7 +11,7 @@ use orrery_model::base::messages::Message;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::ownership::Tier;
 
-use super::report::Tables;
+use super::report::{Table, Tables};
 use crate::keys;
 
 pub fn tables(report: Report, groups: List<GroupReport>) -> Tables {

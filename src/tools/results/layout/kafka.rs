@@ -1,13 +1,13 @@
 //! The tables of an Apache Kafka cluster.
 
 use orrery_analysis::tables::{BrokerReport, GroupReport, Lag};
-use orrery_analysis::verdict::Table;
+
 use orrery_measure::answer::{Layout, count};
 use orrery_model::base::doc::{Block, Style};
 use orrery_model::base::list::List;
 use orrery_model::base::messages::{Key, Message};
 
-use super::report::Tables;
+use super::report::{Table, Tables};
 use crate::keys;
 
 /// Unless all is wanted, each table of lag has this many rows.
@@ -77,13 +77,17 @@ pub fn lag_tables(lag: Option<&Lag>, layout: Layout) -> Vec<Block> {
         layout.columns(&[keys::COLUMN_TOPIC], &[keys::COLUMN_PARTITION]),
         layout.columns(&[keys::COLUMN_MEMBER], &[]),
     ];
+    let by_partition = table(keys::KAFKA_LAG_PARTITIONS, places.concat(), partitions.collect());
+    if !layout.has_sections() {
+        return by_partition;
+    }
     [
         table(
             keys::KAFKA_LAG_TOPICS,
             layout.columns(&[keys::COLUMN_TOPIC], &[keys::COLUMN_PARTITIONS]),
             topics.collect(),
         ),
-        table(keys::KAFKA_LAG_PARTITIONS, places.concat(), partitions.collect()),
+        by_partition,
         table(
             keys::KAFKA_LAG_MEMBERS,
             layout.columns(&[keys::COLUMN_MEMBER], &[keys::COLUMN_PARTITIONS]),

@@ -29,15 +29,27 @@ pub fn blocks(
         layout.short_table(move_columns(layout), &rows, MOVES_MAX)
     };
     let overview = layout.section(keys::PLAN_STEPS, step_table(plan, answer, system, layout));
-    let mut blocks = answer.blocks(Layout { all: false, ..layout }, name.map(String::as_str));
     if !layout.has_sections() {
-        blocks.extend(overview.into_iter().filter(|_| plan.moves > 0));
-        blocks.extend(layout.section(keys::PLAN_NET_MOVES, moves(&plan.moved)));
-        blocks.extend(
-            [keys::PLAN_ASSUMPTIONS, keys::PLAN_STEP_MOVES].map(|key| layout.withheld(key)),
-        );
+        // A restart brings most groups back, so its moves are those of its steps.
+        let is_restart = rollout.verdict.decision.is_some();
+        let table = if is_restart {
+            overview
+        } else {
+            layout.section(keys::PLAN_NET_MOVES, moves(&plan.moved))
+        };
+        // Above repairs, the steps of a restart could be taken for instructions.
+        let is_held = is_restart && answer.lead.is_some() && answer.urgency.is_none();
+        let table = if plan.moves > 0 && !is_held { table } else { Vec::new() };
+        // The first row is the time that a group cannot consume, which no step avoids.
+        let mut answer = answer.clone();
+        answer.costs.rows.truncate(usize::from(plan.moves > 0 && answer.harms.is_empty()));
+        answer.costs.scope = None;
+        let mut blocks = answer.blocks_around(table, layout, name.map(String::as_str));
+        blocks.extend([keys::PLAN_COSTS, keys::PLAN_ASSUMPTIONS].map(|key| layout.withheld(key)));
         return blocks;
     }
+    let mut blocks = Answer { notes: Vec::new(), ..answer.clone() }
+        .blocks(Layout { all: true, ..layout }, name.map(String::as_str));
     blocks.extend(
         layout.section(keys::PLAN_ASSUMPTIONS, [Block::items(answer.notes.iter().map(text))]),
     );
@@ -71,9 +83,12 @@ pub fn blocks(
     blocks
 }
 
+/// A short document has only the moves.
 fn step_table(plan: &Plan, answer: &Answer, system: Flavor, layout: Layout) -> Vec<Block> {
-    let mut brokers = Vec::new();
-    for load in plan.load.iter().chain(plan.steps.iter().flat_map(|step| &step.load)) {
+    let (mut brokers, is_whole) = (Vec::new(), layout.has_sections());
+    for load in
+        plan.load.iter().chain(plan.steps.iter().flat_map(|step| &step.load)).filter(|_| is_whole)
+    {
         if !brokers.contains(&&*load.broker) {
             brokers.push(&*load.broker);
         }
@@ -94,7 +109,7 @@ fn step_table(plan: &Plan, answer: &Answer, system: Flavor, layout: Layout) -> V
     }));
     // Zeros would suggest that no record waits for a new leader, which is not counted.
     let has_unconsumed = figures.iter().any(|[.., own]| !matches!(own, Amount::Exact(0)));
-    let shown = 3 + usize::from(has_unconsumed);
+    let shown = if is_whole { 3 + usize::from(has_unconsumed) } else { 1 };
     let unserved =
         if system == Flavor::Kafka { keys::COLUMN_CANNOT_COMMIT } else { keys::COLUMN_UNSERVED };
     let costs = layout.columns(
@@ -121,10 +136,9 @@ fn step_table(plan: &Plan, answer: &Answer, system: Flavor, layout: Layout) -> V
         let cells = [number.to_string(), step.action.text_in(layout.locale)].into_iter();
         cells.chain(figures.map(amount).into_iter().take(shown)).chain(groups(&step.load)).collect()
     });
-    let mut blocks = layout.table(columns.collect(), &[start].into_iter().chain(rows).collect());
-    blocks.push(layout.line(
-        Message::new(keys::PLAN_LEGEND).with("unconsumed", has_unconsumed.to_string()),
-        Style::Dim,
-    ));
+    let mut blocks = layout
+        .table(columns.collect(), &is_whole.then_some(start).into_iter().chain(rows).collect());
+    let legend = Message::new(keys::PLAN_LEGEND).with("unconsumed", has_unconsumed.to_string());
+    blocks.extend(is_whole.then(|| layout.line(legend, Style::Dim)));
     blocks
 }

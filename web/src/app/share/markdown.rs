@@ -35,7 +35,9 @@ fn heading(document: &Document) -> String {
 pub(super) fn report(document: &Document, journals: &[Journal]) -> String {
     let mut parts = vec![heading(document)];
     parts.extend(
-        document.volume().map(|volume| volume.diagnosis.answer.answer.markdown(3, locale())),
+        document.volume().map(|volume| {
+            volume.diagnosis.result.assessment().answer.source().markdown(3, locale())
+        }),
     );
     // A volume's answer already names the groups that it has without a coordinator.
     let is_told = document.volume().is_some() && !document.can_undo();

@@ -13,6 +13,11 @@ use crate::platform::{browser, dom};
 use crate::widgets::fold::Fold;
 use crate::widgets::same::Same;
 
+/// The stored list, for a view that does not change it.
+pub fn stored() -> Ignore {
+    Ignore::parse(browser::stored(LIST).as_deref()).unwrap_or_default().shared()
+}
+
 /// The stored list.
 pub struct Accepted {
     pub text: String,

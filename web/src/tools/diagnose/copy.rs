@@ -3,7 +3,7 @@
 use std::cell::Cell;
 
 use orrery_figure::Subject;
-use orrery_measure::answer::{Command, Urgency};
+use orrery_measure::answer::Command;
 use yew::prelude::*;
 
 use super::examined::{Examined, Source, use_examined};
@@ -17,7 +17,7 @@ use super::tables::input::InputTab;
 use super::{DiagnoseProps, export, pair, set_option, use_source};
 use crate::app::messages::{keys, t};
 use crate::app::route::{Navigation, Selection, View};
-use crate::app::shell::pickers::compare_menu;
+use crate::app::shell::pickers::{compare_menu, pick_files};
 use crate::tools::evidence::copy::OpenedCopy;
 use crate::widgets::answer::{Additions, answer};
 use crate::widgets::figure::{Placed, content, use_drawing};
@@ -43,7 +43,7 @@ pub fn OneCopy(CopyProps { copy, view }: &CopyProps) -> Html {
         Source::Volume(opened, diagnosis) => {
             let link =
                 (diagnosis.report.snapshot_time.is_none()).then_some(keys::DIAGNOSE_SET_TIME);
-            let is_backup = examined.found.is_backed_up_by(&opened.volume);
+            let is_backup = orrery_analysis::volume::is_backup(&opened.volume, examined.answer());
             ("snapshot", keys::DIAGNOSE_SNAPSHOT, link, is_backup)
         }
         Source::Tables(_) => ("input", keys::TABLES_INPUT, Some(keys::TABLES_ADD_LINK), false),
@@ -82,14 +82,15 @@ pub fn OneCopy(CopyProps { copy, view }: &CopyProps) -> Html {
             .then(|| html! { <span>{ t(keys::DIAGNOSE_IS_BACKUP) }</span> })
     };
     let show = |view| on_navigate.reform(move |_| Navigation::Show(view));
-    let found = &examined.found.answer;
+    let found = examined.answer();
     let actions = html! {
         <>
             <button type="button" class="btn ghost" onclick={show(View::Cluster)}>{ t(keys::DIAGNOSE_SIMULATE) }</button>
-            if !found.urgency.is_some_and(Urgency::holds_restart) {
+            if !found.harms.iter().any(|harm| harm.urgency.holds_restart()) {
                 <button type="button" class="btn ghost" onclick={show(View::Plan)}>{ t(keys::DIAGNOSE_PLAN) }</button>
             }
-            { compare_menu() }{ export::actions(&examined) }
+            <button type="button" class="btn ghost" onclick={|_| pick_files()}>{ t(keys::LOGS_ADD) }</button>
+            { compare_menu() }{ export::actions(&examined, copy.name().as_deref()) }
         </>
     };
     let details = html! {

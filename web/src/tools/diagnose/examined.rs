@@ -1,11 +1,11 @@
 //! One copy of a cluster of either system, judged without the findings that the user has accepted.
 
-use orrery_analysis::ignore::Ignore;
+use orrery::AnalyzeOptions;
 use orrery_analysis::overview::Overview;
 use orrery_analysis::tables::Analysis;
 use orrery_analysis::volume::Problem;
-use orrery_analysis::volume::report::{LazyReport, ReportAnswer};
-use orrery_input::copy::Extras;
+use orrery_analysis::volume::report::Options;
+use orrery_measure::answer::Answer;
 use orrery_measure::answer::Step;
 use yew::prelude::*;
 
@@ -68,7 +68,8 @@ impl Source {
 pub struct Examined {
     pub source: Source,
     pub list: Same<Accepted>,
-    pub found: ReportAnswer,
+    /// That of `analyze` with the ignore list.
+    pub result: Same<orrery::Report>,
     pub overview: Same<Overview>,
     /// The indexes of the accepted findings.
     pub accepted: Vec<usize>,
@@ -85,38 +86,42 @@ pub fn use_examined(source: &Source) -> Same<Examined> {
 
 impl Examined {
     fn new(source: Source, list: Same<Accepted>) -> Self {
-        let ignore: &mut Ignore = &mut list.ignore.clone();
         let (mut accepted, mut changed) = (Vec::new(), None);
-        let (mut found, overview, extras) = match &source {
+        let (result, overview) = match &source {
             Source::Volume(opened, diagnosis) => {
-                let kept = diagnosis.judged.take().filter(|kept| kept.entries == ignore.texts());
+                let kept =
+                    diagnosis.judged.take().filter(|kept| kept.entries == list.ignore.texts());
                 let judged = kept.unwrap_or_else(|| judge(opened, diagnosis, &list));
                 diagnosis.judged.replace(Some(judged.clone()));
                 accepted = judged.accepted;
-                (judged.found, judged.overview, &opened.extras)
+                (judged.result, judged.overview)
             }
-            Source::Tables(opened) if ignore.is_empty() => {
-                (opened.answer.clone(), opened.overview.clone(), &opened.extras)
+            Source::Tables(opened) if list.ignore.is_empty() => {
+                (opened.result.clone(), opened.overview.clone())
             }
             Source::Tables(opened) => {
-                let analysis = Analysis::of_copy(&opened.tables, &opened.extras, ignore);
-                let (mut found, overview) =
-                    (analysis.draft().finish(), Overview::of_tables(&analysis));
-                found.answer = ignore.noted(found.answer);
-                let findings: &mut Vec<_> = changed.insert(analysis.report.findings);
+                let mut options =
+                    AnalyzeOptions { ignore: list.ignore.clone(), ..AnalyzeOptions::default() };
+                let analysis =
+                    Analysis::of_copy(&opened.tables, &opened.extras, &mut options.ignore);
+                let findings: &mut Vec<_> = changed.insert(analysis.report.findings.clone());
                 for finding in source.findings().iter().filter(|one| list.has(one)) {
                     accepted.push(findings.len());
                     findings.push(finding.clone());
                 }
-                (found, Same::new(overview), &opened.extras)
+                let overview = Same::new(Overview::of_tables(&analysis));
+                (
+                    Same::new(orrery::Report::of_tables(
+                        &opened.tables,
+                        &opened.extras,
+                        analysis,
+                        &options,
+                    )),
+                    overview,
+                )
             }
         };
-        found.answer.target = Extras::target_of(&[extras], Vec::new(), ignore.texts());
-        Self { source, list, found, overview, accepted, changed }
-    }
-
-    pub fn findings(&self) -> &[Problem] {
-        self.changed.as_deref().unwrap_or(self.source.findings())
+        Self { source, list, result, overview, accepted, changed }
     }
 
     /// The findings that are not accepted, by effect.
@@ -124,10 +129,18 @@ impl Examined {
         let indexes = self.overview.lines.iter().flat_map(|line| &line.findings);
         indexes.map(|index| &self.findings()[*index])
     }
+
+    pub fn answer(&self) -> &Answer {
+        self.result.assessment().answer.source()
+    }
+
+    pub fn findings(&self) -> &[Problem] {
+        self.changed.as_deref().unwrap_or(self.source.findings())
+    }
 }
 
 fn judge(opened: &OpenedVolume, diagnosis: &Diagnosis, list: &Accepted) -> Judged {
-    let (ignore, mut accepted) = (&mut list.ignore.clone(), Vec::new());
+    let mut accepted = Vec::new();
     let open = diagnosis.ranked().filter(|(index, finding)| {
         let is_accepted = list.has(finding);
         accepted.extend(is_accepted.then_some(*index));
@@ -136,11 +149,20 @@ fn judge(opened: &OpenedVolume, diagnosis: &Diagnosis, list: &Accepted) -> Judge
     let (volume, groups) = (&opened.volume, diagnosis.groups.iter());
     let groups = groups.map(|row| &row.report);
     let overview = Overview::of_volume(volume, &diagnosis.report, groups, open);
-    let mut found = diagnosis.answer.clone();
-    if !accepted.is_empty() {
-        let report = LazyReport::of_copy(volume, &opened.extras, diagnosis.options, ignore);
-        found = report.draft(volume, None).finish();
-        found.answer = ignore.noted(found.answer);
-    }
-    Judged { entries: ignore.texts(), found, overview: Same::new(overview), accepted }
+    // A second analysis cannot pause, so a large volume gets one only if a problem is accepted.
+    let is_needed = if diagnosis.groups.len() < LARGE_GROUP_COUNT {
+        !list.ignore.is_empty()
+    } else {
+        !accepted.is_empty() || diagnosis.stated.iter().any(|one| list.has(one))
+    };
+    let Options { now, transaction_slots } = diagnosis.options;
+    let options = AnalyzeOptions {
+        ignore: list.ignore.clone(),
+        now,
+        transaction_slots,
+        ..AnalyzeOptions::default()
+    };
+    let result = is_needed.then(|| orrery::analyze(&opened.snapshot, options).ok()).flatten();
+    let result = result.map_or_else(|| diagnosis.result.clone(), Same::new);
+    Judged { entries: list.ignore.texts(), result, overview: Same::new(overview), accepted }
 }

@@ -55,7 +55,7 @@ pub fn details(
         Source::Volume(volume, _) => (volume.text(&finding.file), None),
         Source::Tables(opened) => (None, Some(table_row(&opened.tables, finding))),
     };
-    let target = &examined.found.answer.target;
+    let target = &examined.answer().target;
     let copied = finding.answer().at(target.clone()).markdown(3, locale());
     html! {
         <div class="diagnose-details">

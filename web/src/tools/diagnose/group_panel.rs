@@ -39,7 +39,7 @@ pub fn GroupPanel(GroupPanelProps { examined, group, on_navigate }: &GroupPanelP
             for finding in findings.take(ROWS_MAX) {
                 <div>
                     <p>{ severity_icon(finding.kind.severity) }{ " " }{ sentence(&finding.message) }</p>
-                    <Fold title={t(keys::INSPECTOR_ADVICE)}>{ answer::steps(&examined.source.steps(finding), &examined.found.answer.target, false) }</Fold>
+                    <Fold title={t(keys::INSPECTOR_ADVICE)}>{ answer::steps(&examined.source.steps(finding), &examined.answer().target, false) }</Fold>
                 </div>
             }
             if let Source::Volume(volume, diagnosis) = &examined.source {

@@ -210,7 +210,7 @@ mod tests {
             File::new("__consumer_offsets/torn.json", "{"),
         ]);
         let groups = block_on(async |task| {
-            Diagnosis::of(&volume, &Default::default(), Default::default(), task).await
+            Diagnosis::of(&volume.into(), &Default::default(), Default::default(), task).await
         })
         .unwrap()
         .groups;

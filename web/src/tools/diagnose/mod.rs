@@ -21,6 +21,7 @@ mod verdict;
 use orrery_analysis::volume::report::Options as AnalysisOptions;
 use yew::prelude::*;
 
+pub use self::accepted::stored as ignore_list;
 use self::examined::Source;
 pub use self::start::how_to_copy;
 pub use self::verdict::{Marked, Verdict};

@@ -47,7 +47,7 @@ fn OfOne(props: &CopiesProps) -> Html {
     let examined = use_examined(&source);
     let diagnosed = use_memo(examined.clone(), |examined| examined.overview.diagnosed());
     use_marking(Some(Same(diagnosed)));
-    brief(&examined.found.answer, props.is_heading)
+    brief(examined.answer(), props.is_heading)
 }
 
 #[component]
@@ -55,12 +55,12 @@ fn OfTwo(props: &CopiesProps) -> Html {
     let (compared, _) = use_background(props.clone(), async |props: &CopiesProps, task| {
         pair::compare(&props.copies[0], &props.copies[1], &options(), None, task).await
     });
-    let overview = compared.clone().and_then(Result::ok);
+    let overview = compared.clone().and_then(Result::ok).map(|own| own.overview.clone());
     let diagnosed =
         use_memo(overview, |overview| Some(Same::new(overview.as_ref()?.diagnosed.clone())));
     use_marking((*diagnosed).clone());
     match compared {
-        Some(Ok(overview)) => brief(&overview.answer, props.is_heading),
+        Some(Ok(own)) => brief(&own.overview.answer, props.is_heading),
         Some(Err(error)) => html! { <p class="callout err">{ error }</p> },
         None => Html::default(),
     }
@@ -92,6 +92,6 @@ fn brief(whole: &Answer, is_heading: bool) -> Html {
         return html! { <div class="card plan-verdict"><h2>{ t(keys::PLAN_DIAGNOSIS) }</h2>{ answer(&brief, "p", Additions::default()) }</div> };
     }
     (brief.reason, brief.limits) = (whole.reason.clone(), whole.limits.clone());
-    brief.harms.clone_from(&whole.harms);
+    (brief.harms, brief.lead) = (whole.harms.clone(), whole.lead);
     answer(&brief, "h1", Additions::default())
 }

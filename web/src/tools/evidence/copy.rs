@@ -1,5 +1,6 @@
 //! An opened copy of a cluster of either system.
 
+use orrery_results::Snapshot;
 use std::rc::Rc;
 
 use orrery_analysis::difference::overview::{Copies, Pair};
@@ -31,6 +32,21 @@ impl OpenedCopy {
         }
     }
 
+    pub fn snapshot(&self) -> &Snapshot {
+        match self {
+            Self::Volume(opened) => &opened.snapshot,
+            Self::Tables(opened) => &opened.snapshot,
+        }
+    }
+
+    /// Whether another snapshot has all of its files, as it does after tables were added.
+    pub fn is_part_of(&self, other: &Self) -> bool {
+        match self {
+            Self::Volume(_) => self.files() == other.files(),
+            Self::Tables(_) => other.files().starts_with(self.files()),
+        }
+    }
+
     pub fn files(&self) -> &[File] {
         match self {
             Self::Volume(opened) => &opened.files,
@@ -46,6 +62,11 @@ impl OpenedCopy {
         }
     }
 
+    /// What a command's document calls it. A volume without a path has no name.
+    pub fn name(&self) -> Option<String> {
+        (self.path().is_some() || matches!(self, Self::Tables(_))).then(|| self.label())
+    }
+
     pub fn label(&self) -> String {
         match (self.path(), self) {
             (Some(path), _) => path.to_owned(),
@@ -58,10 +79,10 @@ impl OpenedCopy {
     pub fn before<'a>(&'a self, after: &'a Self) -> Result<Pair<'a>, String> {
         let (copies, extras) = match (self, after) {
             (Self::Volume(old), Self::Volume(new)) => {
-                (Copies::Volumes([&old.volume, &new.volume]), [&old.extras, &new.extras])
+                (Copies::Volumes([&*old.volume, &*new.volume]), [&old.extras, &new.extras])
             }
             (Self::Tables(old), Self::Tables(new)) => {
-                (Copies::Tables([&old.tables, &new.tables]), [&old.extras, &new.extras])
+                (Copies::Tables([&*old.tables, &*new.tables]), [&old.extras, &new.extras])
             }
             (tables @ Self::Tables(_), _) | (_, tables) => {
                 return Err(say(keys::PAIR_MIXED).name("name", &tables.label()).text());

@@ -2,11 +2,10 @@
 
 use std::cell::RefCell;
 use std::ops::Range;
+use std::rc::Rc;
 
 use orrery_analysis::overview::Overview;
-use orrery_analysis::volume::report::{
-    Analysis, GroupReport, LazyReport, Options, Report, ReportAnswer,
-};
+use orrery_analysis::volume::report::{Analysis, GroupReport, LazyReport, Options, Report};
 use orrery_analysis::volume::{Problem, RecomputeForecast, Severity, Volume};
 use orrery_input::copy::Extras;
 use orrery_model::kaas::offsets::Fence;
@@ -20,13 +19,16 @@ pub const BATCH: usize = 200;
 pub struct Diagnosis {
     /// The report without its groups and findings.
     pub report: Report,
-    pub answer: ReportAnswer,
+    /// That of `analyze`.
+    pub result: Same<orrery::Report>,
     /// Sorted by id.
     pub groups: Vec<GroupRow>,
     /// In file order.
     pub findings: Vec<Problem>,
     /// Indexes of the findings of each kind, worst kind first.
     pub kinds: Vec<Vec<usize>>,
+    /// The problems of its answer. Some are no findings, such as a broker that is down.
+    pub stated: Vec<Problem>,
     pub forecast: RecomputeForecast,
     pub options: Options,
     /// Kept across views, because it takes a second analysis.
@@ -37,7 +39,7 @@ pub struct Diagnosis {
 #[derive(Clone)]
 pub struct Judged {
     pub entries: Vec<String>,
-    pub found: ReportAnswer,
+    pub result: Same<orrery::Report>,
     pub overview: Same<Overview>,
     pub accepted: Vec<usize>,
 }
@@ -53,7 +55,7 @@ pub struct GroupRow {
 
 impl Diagnosis {
     pub async fn of(
-        volume: &Volume,
+        volume: &Rc<Volume>,
         extras: &Extras,
         options: Options,
         task: &Task,
@@ -82,12 +84,14 @@ impl Diagnosis {
         }
         let kinds =
             lazy.findings_by_kind(usize::MAX).into_iter().map(|kind| kind.indexes).collect();
-        let mut answer = lazy.draft(volume, None).finish();
-        answer.answer.target = extras.target();
+        let stated = lazy.situation(volume).problems;
+        let (forecast, report) = (RecomputeForecast::of(volume, &lazy), lazy.report.clone());
+        let result = orrery::Report::of_volume(volume, extras, lazy, &Default::default())?;
         Ok(Self {
-            answer,
-            forecast: RecomputeForecast::of(volume, &lazy),
-            report: lazy.report,
+            result: Same::new(result),
+            stated,
+            forecast,
+            report,
             groups,
             findings,
             kinds,

@@ -1,13 +1,15 @@
 //! Apache Kafka's admin tables that the user opened, and their analysis.
 
+use orrery_analysis::guard::Contents;
 use orrery_analysis::ignore::Ignore;
 use orrery_analysis::overview::Overview;
 use orrery_analysis::tables::{Analysis, Report};
 use orrery_analysis::volume::File;
-use orrery_analysis::volume::report::ReportAnswer;
 use orrery_input::copy::{Extras, outer_path};
 use orrery_input::tables::Tables;
+use orrery_results::Snapshot;
 use orrery_snapshot::TABLE_CONSUMERS_MAX;
+use std::rc::Rc;
 
 use crate::app::Open;
 use crate::app::messages::{keys, say, tell};
@@ -18,10 +20,12 @@ use crate::widgets::same::Same;
 pub const PASTED_FILE: &str = "pasted-tables.txt";
 
 pub struct OpenedTables {
-    pub tables: Tables,
+    pub snapshot: Snapshot,
+    pub tables: Rc<Tables>,
     pub extras: Extras,
     pub report: Report,
-    pub answer: ReportAnswer,
+    /// That of `analyze`.
+    pub result: Same<orrery::Report>,
     pub overview: Same<Overview>,
 }
 
@@ -37,11 +41,15 @@ impl OpenedTables {
         Ok(tables.map_err(|error| tell(&error.message()))?.map(Self::new))
     }
 
-    /// Opens these tables together with pasted ones.
-    pub fn with_text(&self, text: &str) -> Result<Open, String> {
+    /// Opens these tables together with further ones.
+    pub fn with_files(&self, more: &[File]) -> Result<Open, String> {
         let mut files = self.tables.files.clone();
-        let name = format!("{PASTED_FILE} {}", files.len() + 1);
-        files.push(File::new(name, text));
+        for mut file in more.iter().cloned() {
+            if file.path == PASTED_FILE {
+                file.path = format!("{PASTED_FILE} {}", files.len() + 1);
+            }
+            files.push(file);
+        }
         open(Self::read(&files)?)
     }
 
@@ -69,13 +77,18 @@ impl OpenedTables {
     }
 
     fn new((tables, extras): (Tables, Extras)) -> Same<Self> {
+        let tables = Rc::new(tables);
         let analysis = Analysis::of_copy(&tables, &extras, &mut Ignore::default());
-        let mut answer = analysis.draft().finish();
-        answer.answer.target = extras.target();
         Same::new(Self {
-            answer,
+            snapshot: Snapshot::new(Contents::Tables(tables.clone()), extras.clone()),
             overview: Same::new(Overview::of_tables(&analysis)),
-            report: analysis.report,
+            report: analysis.report.clone(),
+            result: Same::new(orrery::Report::of_tables(
+                &tables,
+                &extras,
+                analysis,
+                &Default::default(),
+            )),
             tables,
             extras,
         })

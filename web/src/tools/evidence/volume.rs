@@ -1,5 +1,7 @@
 //! A volume that the user opened: its files and their analysis.
 
+use orrery_analysis::guard::Contents;
+use orrery_results::Snapshot;
 use std::collections::BTreeMap;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::rc::Rc;
@@ -23,7 +25,8 @@ pub struct OpenedVolume {
     pub bytes: usize,
     /// A hash of the files, under which they are stored.
     pub fingerprint: u64,
-    pub volume: Volume,
+    pub snapshot: Snapshot,
+    pub volume: Rc<Volume>,
     pub extras: Extras,
     /// The analysis with default options.
     pub diagnosis: Same<Diagnosis>,
@@ -78,6 +81,7 @@ impl OpenedVolume {
             Some(version) => volume.in_version(&extras, version),
             None => (volume, extras),
         };
+        let volume = Rc::new(volume);
         let options = Options { now: extras.time, ..Options::default() };
         let diagnosis = Diagnosis::of(&volume, &extras, options, task).await?;
         Ok(Same::new(Self {
@@ -86,6 +90,7 @@ impl OpenedVolume {
             bytes,
             fingerprint: hasher.finish(),
             diagnosis: Same::new(diagnosis),
+            snapshot: Snapshot::new(Contents::Volume(volume.clone()), extras.clone()),
             volume,
             extras,
         }))

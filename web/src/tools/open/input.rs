@@ -63,7 +63,7 @@ impl Input {
         task.begin(keys::OPEN_READING);
         // A diagnosis reads an archive that has logs beside its tables.
         let opened = task.run(input::open_unless_logs(bytes, &name, has_log_extension)).await?;
-        let opened = opened.map_err(|error| tell(&error.message(&name)))?;
+        let opened = opened.map_err(|error| refusal(&error, &name))?;
         task.pause().await?;
         if opened.is_tables(&name) {
             return Self::of_tables(opened, file.as_deref().unwrap_or(PASTED_FILE));
@@ -97,7 +97,7 @@ impl Input {
     }
 
     async fn of_opened(opened: Opened, name: String, task: &Task) -> TaskResult<Self> {
-        let describe = |error: InputError| tell(&error.message(&name));
+        let describe = |error: InputError| refusal(&error, &name);
         let format = match &opened {
             Opened::Text(text) => Some(text.format()),
             _ => None,
@@ -115,6 +115,18 @@ impl Input {
             (opened, _) => opened.into_files(&name, locale()).map_err(describe)?,
         };
         Ok(Self::Volume { name, files })
+    }
+}
+
+/// The reader expects a snapshot, but the page takes more.
+fn refusal(error: &InputError, name: &str) -> String {
+    match error {
+        InputError::NoArchive | InputError::Foreign { format: Format::Unknown, .. }
+            if !detect::is_archive_name(name) =>
+        {
+            say(keys::OPEN_UNKNOWN).name("name", name).text()
+        }
+        _ => tell(&error.message(name)),
     }
 }
 

@@ -34,7 +34,7 @@ pub async fn read_text(text: &str, task: &Task) -> TaskResult<Logs> {
     let mut inputs = shown_inputs();
     let name = t(keys::OPEN_PASTED_NAME);
     inputs.begin(&match Logs::shown() {
-        Some(logs) => format!("{name} {}", logs.investigation.files.len() + 1),
+        Some(logs) => format!("{name} {}", logs.inputs.file_count() + 1),
         None => name,
     });
     task.begin(keys::LOGS_READING);

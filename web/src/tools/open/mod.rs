@@ -5,6 +5,9 @@ pub mod input;
 mod logs;
 mod pair;
 
+use crate::app::route::View;
+use crate::app::storage::autosave;
+use crate::tools::evidence::logs::{Logs, shown_snapshots};
 use orrery_analysis::volume::File;
 use orrery_model::protocol::version::Version;
 
@@ -12,8 +15,7 @@ use self::input::Input;
 use crate::app::messages::{keys, say};
 use crate::app::open::{Opener, scenario};
 use crate::app::progress::{Task, TaskError, TaskResult};
-use crate::app::route::View;
-use crate::app::storage::{Loaded, autosave};
+use crate::app::storage::Loaded;
 use crate::app::{Open, notice};
 use crate::platform::files::Item;
 use crate::tools::evidence::copy::OpenedCopy;
@@ -23,7 +25,7 @@ use crate::tools::evidence::volume::OpenedVolume;
 use crate::widgets::same::Same;
 
 impl Opener {
-    /// Diagnoses picked files of any kind together with the logs that are on screen.
+    /// Diagnoses picked files of any kind together with the evidence that is on screen.
     pub fn add_to_logs(&self, items: Vec<Item>) {
         self.load(async move |task| {
             Ok(logs::Selection::of(&items, task).await?.read(task).await?.show())
@@ -70,7 +72,7 @@ pub async fn load_items(items: Vec<Item>, task: &Task) -> TaskResult<Loaded> {
         }
     }
     if let Some(loaded) = pair::open(&items, task).await? {
-        return Ok(loaded);
+        return Ok(in_place_of_shown(loaded));
     }
     match Input::of_items(items.clone(), task).await {
         // An archive or a UTF-16 file shows that it holds logs only when it is decoded.
@@ -83,9 +85,7 @@ pub async fn load_items(items: Vec<Item>, task: &Task) -> TaskResult<Loaded> {
         input => {
             let input = input?;
             let notice = notice::not_read(&input.unused(&items));
-            let loaded = load_input(input, task).await?;
-            let notice = loaded.notice.clone().or(notice);
-            Ok(loaded.with_notice(notice))
+            Ok(load_input(input, task).await?.with_notice(notice))
         }
     }
 }
@@ -95,32 +95,42 @@ pub async fn load_text(text: &str, task: &Task) -> TaskResult<Loaded> {
     if logs::accepts(text) {
         return Ok(logs::read_text(text, task).await?.show());
     }
-    match Input::of_bytes(text.as_bytes(), None, task).await? {
-        Input::Tables(pasted) => paste_tables(pasted, text),
-        input => load_input(input, task).await,
-    }
-}
-
-/// Pasted tables complete those on screen, unless both describe the same groups or partitions.
-fn paste_tables(pasted: Same<OpenedTables>, text: &str) -> TaskResult<Loaded> {
-    let shown = autosave::current().filter(|current| {
-        current.route.view == View::Diagnose && current.document.before().is_none()
-    });
-    let Some(shown) = shown.and_then(|current| current.document.tables().cloned()) else {
-        return Ok(Loaded::new(tables::open(pasted)?));
-    };
-    let [old, new] = [&shown, &pasted].map(|one| OpenedCopy::Tables(one.clone()));
-    let (open, notice) = match old.before(&new)?.is_one_set() {
-        true => (shown.with_text(text)?, keys::OPEN_TABLES_ADDED),
-        false => (tables::open(pasted)?, keys::OPEN_TABLES_REPLACED),
-    };
-    Ok(Loaded::new(open).with_notice(Some(say(notice).name("name", &old.label()).text())))
+    load_input(Input::of_bytes(text.as_bytes(), None, task).await?, task).await
 }
 
 async fn load_input(input: Input, task: &Task) -> TaskResult<Loaded> {
-    Ok(match input {
-        Input::Scenario(text) => scenario(&text, task).await?,
-        Input::Tables(opened) => Loaded::new(tables::open(opened)?),
+    Ok(in_place_of_shown(match input {
+        Input::Scenario(text) => return scenario(&text, task).await,
+        Input::Tables(opened) => with_shown_tables(opened)?,
         Input::Volume { name, files } => Loaded::new(open_volume(name, files, task).await?),
-    })
+    }))
+}
+
+/// Tables complete those on screen, unless both describe the same groups or partitions.
+fn with_shown_tables(added: Same<OpenedTables>) -> TaskResult<Loaded> {
+    let is_diagnosing =
+        autosave::current().is_some_and(|current| current.route.view == View::Diagnose);
+    // What `copy` has taken is a whole snapshot.
+    if is_diagnosing
+        && added.extras.time.is_none()
+        && let [old @ OpenedCopy::Tables(shown)] = &*shown_snapshots()
+        && old.before(&OpenedCopy::Tables(added.clone()))?.is_one_set()
+        && shown.tables.files != added.tables.files
+    {
+        let notice = say(keys::OPEN_TABLES_ADDED).name("name", &old.label()).text();
+        return Ok(Loaded::new(shown.with_files(&added.tables.files)?).with_notice(Some(notice)));
+    }
+    Ok(Loaded::new(tables::open(added)?))
+}
+
+/// A snapshot joins the open logs. If it replaces another snapshot, a notice says so.
+fn in_place_of_shown(loaded: Loaded) -> Loaded {
+    let new =
+        Vec::from_iter(loaded.document.before().cloned().into_iter().chain(loaded.document.copy()));
+    let is_replaced =
+        |old: &OpenedCopy| !new.is_empty() && !new.iter().any(|new| old.is_part_of(new));
+    let replaced = shown_snapshots().into_iter().rfind(is_replaced);
+    Logs::beside(loaded.with_notice(
+        replaced.map(|old| say(keys::OPEN_REPLACED).name("name", &old.label()).text()),
+    ))
 }

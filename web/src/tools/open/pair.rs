@@ -50,9 +50,7 @@ pub async fn open(items: &[Item], task: &Task) -> TaskResult<Option<Loaded>> {
         }
         ([], None) if let [(path, text)] = &*scenarios => {
             strays.retain(|stray| stray != path);
-            let loaded = crate::app::open::scenario(text, task).await?;
-            let notice = loaded.notice.clone().or(not_read(&strays));
-            Ok(Some(loaded.with_notice(notice)))
+            Ok(Some(crate::app::open::scenario(text, task).await?.with_notice(not_read(&strays))))
         }
         ([_], Some(error)) if errors.is_empty() => Err(error),
         _ => Ok(None),

@@ -8,8 +8,6 @@ answer-gate = { $status ->
 answer-release = Simulated with kaas { $version }.
 answer-sentence = { $rest }.
 answer-then = { $first } { $rest }
-answer-first = First: { $rest }
-harm-more = And { $count } more.
 steps-heading = What to do
 step-only-on = Only on { $system }:
 step-inline = `{ $command }`
@@ -298,7 +296,6 @@ request-field-unknown = Unknown field "{ $field }"; expected one of: { $known }.
 # shared
 request-not-one-of = Invalid value { $found }; expected one of: { $known }.
 request-topic-id = { $found } is not a topic id; expected 22 base64 characters, as Kafka prints them.
-answer-hold = Hold any rollout, and restart a broker only where a step says so.
 analyze-title = { $verdict } ({ $path })
 answer-acceptance = The entries for --ignore
 answer-limits = Keep in mind

@@ -7,4 +7,3 @@ diff-cost-unserved = Groups without a running coordinator
 
 ## What a step has made worse
 
-worse-do-start-others = If every guard line and check above has passed, start the consumers again, except those of the groups whose offsets are yet to be restored.

@@ -53,7 +53,6 @@ pub fn of_views(
         let problem = Problem::of(registry::BROKER_NOT_BACK, status, keys::WORSE_KAAS_BROKER)
             .with_broker(&id)
             .with("state", health.map_or("gone", |health| health.as_str()))
-            .named(&id)
             .detailed(Detail::KaasBroker { health, is_leaving });
         let problem = match is_leaving {
             true => problem
@@ -118,7 +117,6 @@ pub fn of_tables(
             problems.push(
                 problem
                     .headed(keys::WORSE_BROKER)
-                    .named(id.to_string())
                     .detailed(Detail::KafkaBroker { is_unsynced })
                     .repaired_by([remedy.step()]),
             );

@@ -41,7 +41,6 @@ use orrery_input::tables::{Group, Tables};
 use orrery_measure::answer::System;
 use orrery_model::base::collect::Collect;
 use orrery_model::base::duration;
-use orrery_model::base::json::quoted;
 
 use super::baseline::{Baseline, Pace};
 use crate::evidence::LAG_MIN;
@@ -197,13 +196,7 @@ pub struct Consumption {
 }
 
 impl Case {
-    fn problem(
-        self,
-        [group, topic]: [&str; 2],
-        partitions: &str,
-        flow: Flow,
-        asks_for_times: bool,
-    ) -> Problem {
+    fn problem(self, [group, topic]: [&str; 2], partitions: &str, flow: Flow) -> Problem {
         let stopped = |key| Problem::of(registry::CONSUMPTION_STOPPED, Standing::Worse, key);
         let unknown = |key, remedy: Option<Remedy<'_>>| {
             Problem::of(registry::PROGRESS_UNKNOWN, Standing::Unknown, key)
@@ -216,9 +209,6 @@ impl Case {
             Self::Slower => stopped(keys::WORSE_SLOWER),
             Self::MaybeSlower => unknown(keys::WORSE_SLOWER, later),
             Self::Uncommitted => unknown(keys::WORSE_UNCOMMITTED, later),
-            Self::NoInterval if asks_for_times => {
-                unknown(keys::WORSE_NO_TIMES, Some(Remedy::EnterInterval))
-            }
             Self::NoInterval => unknown(keys::WORSE_NO_INTERVAL, None),
             Self::TooClose => unknown(keys::WORSE_TOO_CLOSE, later),
             Self::Crawling => unknown(keys::WORSE_CRAWL, later),
@@ -230,7 +220,7 @@ impl Case {
         };
         problem = problem.with("group", group).with("topic", topic);
         if problem.standing == Standing::Worse {
-            problem = problem.headed(keys::WORSE_STOPPED).named(quoted(group));
+            problem = problem.headed(keys::WORSE_STOPPED);
         }
         problem
             .with("items", partitions)
@@ -245,7 +235,7 @@ impl Case {
 }
 
 impl Consumption {
-    pub fn of(pair: &GroupPair<'_>, earlier: Option<&Tables>, asks_for_times: bool) -> Self {
+    pub fn of(pair: &GroupPair<'_>, earlier: Option<&Tables>) -> Self {
         let baseline = Baseline::of(pair.id, earlier, pair.old);
         let without_owner = topics_without_owner(pair.old, pair.new);
         // A job that assigns its own partitions has no members either, but it commits.
@@ -275,7 +265,7 @@ impl Consumption {
             };
             if has_waiting_records && let Some((case, partitions, flow)) = facts.first_case() {
                 let case = if is_between_runs { case.max(Case::Growing) } else { case };
-                lagging.push(case.problem([pair.id, name], &partitions, flow, asks_for_times));
+                lagging.push(case.problem([pair.id, name], &partitions, flow));
             }
         }
         let have_members_left = pair.new.is_stopped() && !without_owner.is_empty();

@@ -43,7 +43,7 @@ fn compare(mut problem: Problem, old: &BTreeSet<Subject>) -> Problem {
 
 /// What the findings are about that do not hold a restart. Some show only now and then, as while a transaction is open.
 pub fn lasting_subjects(problems: &[Problem]) -> impl Iterator<Item = Subject> {
-    let findings = problems.iter().filter(|problem| problem.is_finding && !problem.holds_restart());
+    let findings = problems.iter().filter(|problem| problem.has_file() && !problem.holds_restart());
     findings.flat_map(Problem::subjects)
 }
 

@@ -73,7 +73,6 @@ pub fn of_kafka(old: &FormerSettings<'_>, extras: &Extras, replicas: &Replicas) 
             .followed_by(cuts.then(|| keys::WORSE_REPLICAS_CUT.into()))
             .followed_by((has_moved && old_ports != ports).then(|| keys::WORSE_KEEP_ADDRESS.into()))
             .detailed(if cuts { Detail::CutReplicas } else { Detail::None })
-            .named(name)
             .about_each(Field::Setting, [&**name])
             .repaired_by(reset(brokers, cuts, replicas))
     });

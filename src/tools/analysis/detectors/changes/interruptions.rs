@@ -52,7 +52,6 @@ pub fn problems(
             Problem::of(registry::RESTARTED_AGAIN, standing, keys::WORSE_DEPOSED)
                 .with_broker(&id)
                 .headed(keys::WORSE_RESTARTED)
-                .named(id)
         });
     let has_proof =
         !interruptions.deposed.is_empty() || interruptions.stops.values().any(|count| *count > 1);
@@ -209,7 +208,6 @@ pub fn restarted_again(
             .with("count", count)
             .with("which", system.variant())
             .headed(keys::WORSE_RESTARTED)
-            .named(id)
     })
 }
 

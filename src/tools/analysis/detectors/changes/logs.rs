@@ -81,7 +81,6 @@ pub fn problems(facts: TableFacts<'_>, replicas: &Replicas) -> impl Iterator<Ite
             .headed(keys::WORSE_LOG)
             .with("which", <&str>::from(damage))
             .with("items", listed_partitions(partitions.iter().map(|index| (&*topic, *index))))
-            .named(&*topic)
             .about_each(Field::Topic, [&topic])
             .detailed(Detail::Log)
             .repaired_by(steps)

@@ -57,7 +57,6 @@ use crate::registry::{self, Kind};
 use crate::wording::listed_groups;
 
 pub use self::consumption::Consumption;
-pub use self::volumes::Wording;
 
 /// If a problem is in more topics than this, one entry of `--ignore` stands for all.
 const TOPICS_NAMED_MAX: usize = 5;

@@ -90,7 +90,7 @@ pub fn silent_brokers(
             .headed(headline)
             .with("age", vec![duration::approximate(age_ms)])
             .with("items", listed_groups(&activity.active)?);
-        Some(problem.named(*id).repaired_by([remedy.step()]))
+        Some(problem.repaired_by([remedy.step()]))
     });
     let stopped = change(
         registry::COMMITS_STOPPED,

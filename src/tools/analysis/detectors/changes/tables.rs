@@ -4,7 +4,6 @@ use orrery_input::tables::Group;
 use orrery_measure::answer::{counted, sentence};
 use orrery_model::base::collect::Collect;
 use orrery_model::base::duration;
-use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
 
 use super::flow::Series;
@@ -276,8 +275,7 @@ fn doubts(facts: TableFacts<'_>) -> impl Iterator<Item = Problem> {
                 keys::WORSE_STREAMS_EMPTY,
             )
             .with_group(&id)
-            .headed(keys::WORSE_STREAMS_STOPPED)
-            .named(quoted(&id));
+            .headed(keys::WORSE_STREAMS_STOPPED);
         }
         not_compared(&id)
     });

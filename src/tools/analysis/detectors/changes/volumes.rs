@@ -8,7 +8,6 @@ use orrery_measure::answer::{System, sentence};
 use orrery_model::base::cast::{u32_of, u64_of};
 use orrery_model::base::collect::Collect;
 use orrery_model::base::duration;
-use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::WallTime;
 
@@ -35,14 +34,6 @@ use crate::remedy::{Known, Remedy};
 use crate::wording::{listed, listed_groups};
 use crate::{detectors, keys, registry};
 
-/// What the sentences and steps may name.
-#[derive(Clone, Copy)]
-pub struct Wording {
-    pub is_redacted: bool,
-    /// Whether the caller asks its user for a missing time, so that no option is named for it.
-    pub asks_for_times: bool,
-}
-
 impl Regressions {
     /// `offsets` is `None` if the volumes are in the wrong order. `now` is the time of the second.
     pub fn of_volumes(
@@ -52,7 +43,7 @@ impl Regressions {
         history: &OffsetHistory,
         now: Option<WallTime>,
         ignore: &mut Ignore,
-        Wording { is_redacted, asks_for_times }: Wording,
+        is_redacted: bool,
     ) -> Self {
         let ([before, after], [then, copied]) =
             (inputs.pair, inputs.extras.map(|extras| extras.time));
@@ -167,8 +158,7 @@ impl Regressions {
         });
         absent.extend(not_back);
         if now.is_none() {
-            let asks = u32::from(asks_for_times);
-            worse.limits.push(Message::new(keys::WORSE_NO_NOW).with("asks", asks));
+            worse.limits.push(keys::WORSE_NO_NOW.into());
         } else if clock.is_now_too_early {
             worse.limits.push(keys::VERDICT_NOW_TOO_EARLY.into());
         }
@@ -260,7 +250,6 @@ fn reset_producer_ids(broker: &str, [before, after]: [i64; 2]) -> Problem {
         .with("high", before.to_string())
         .with("low", after.to_string())
         .headed(keys::WORSE_PRODUCER_IDS)
-        .named(broker)
         .repaired_by(known.steps(registry::PRODUCER_IDS_RESET.steps))
 }
 
@@ -268,7 +257,6 @@ fn lost_transaction(id: &str) -> Problem {
     Problem::of(registry::TRANSACTION_STATE_LOST, Standing::Worse, keys::WORSE_TRANSACTION_REASON)
         .with_transaction(id)
         .headed(keys::WORSE_TRANSACTION)
-        .named(quoted(id))
 }
 
 /// Each new controller raises the epoch. Without the pods, every broker may have restarted once.

@@ -3,6 +3,7 @@
 //! The controller marks a broker dead only when its connection closes, so a frozen process or a
 //! lost node stays alive in `assignment.json`. The readiness of its pod shows it, or else modification times.
 
+use crate::keys;
 use std::collections::BTreeMap;
 
 use orrery_input::copy::Extras;
@@ -80,7 +81,10 @@ pub(super) fn findings(
             .with("unready", 0_u32)
             .with("age", duration::seconds_passed(silence_ms.unsigned_abs()))
             .with("duration", age(silence_ms.unsigned_abs()));
-        Some(finding.with_groups(active))
+        let mut finding = finding.with_groups(active);
+        // A note has no heading, from which its headline could follow.
+        finding.headline = kind.heading.is_none().then(|| keys::VERDICT_INACTIVE_BROKER.into());
+        Some(finding)
     };
     let alive = distinct_brokers(view)
         .into_iter()

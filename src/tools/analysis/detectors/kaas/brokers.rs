@@ -30,7 +30,7 @@ pub fn states(volume: &Volume, view: Option<&View>, extras: &Extras) -> Vec<Prob
     }
     let rollout =
         Problem::of(registry::ROLLOUT_UNFINISHED, Standing::Known, keys::PLAN_UNFINISHED_ROLLOUT);
-    let rollout = rollout.repaired_by([Remedy::AwaitRollout.step()]);
+    let rollout = rollout.headed(keys::WORSE_ROLLOUT).repaired_by([Remedy::AwaitRollout.step()]);
     all.extend(extras.rollout.as_ref().is_some_and(|one| !one.is_finished()).then_some(rollout));
     all
 }
@@ -49,6 +49,7 @@ fn not_back(id: &str, health: Option<Health>) -> Problem {
     Problem::of(registry::BROKER_NOT_BACK, Standing::Known, keys::WORSE_KAAS_BROKER)
         .with_broker(id)
         .with("state", health.map_or("gone", |health| health.as_str()))
+        .headed(keys::WORSE_BROKER)
         .detailed(Detail::KaasBroker { health, is_leaving: false })
         .repaired_by([Remedy::CheckPods.step()])
 }

@@ -12,9 +12,9 @@ use super::entries::EntryIssue;
 use super::exposure::Exposure;
 use crate::evidence::groups::{Group, GroupRef};
 use crate::ignore::Ignore;
+use crate::problem::Problem;
 use crate::problem::preconditions::Preconditions;
-use crate::problem::{Problem, WorstProblem, worst_problem};
-use crate::registry::{BROKER_WITHOUT_RECENT_COMMITS, Kind, NO_BROKER_ALIVE, TRANSACTION_ONGOING};
+use crate::registry::{Kind, TRANSACTION_ONGOING};
 
 /// The findings of one kind.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -120,30 +120,9 @@ impl FindingList {
         (self.deferred).retain(|deferred| source.build(deferred).as_ref().is_none_or(&mut is_kept));
     }
 
-    /// Whether a broker has no recent commits, without enough evidence for a warning.
-    pub fn has_inactive_broker(&self) -> bool {
-        self.has_built(BROKER_WITHOUT_RECENT_COMMITS)
-    }
-
     /// Whether a transaction is open and not known to be overdue.
     pub fn has_ongoing_transaction(&self) -> bool {
         self.has_built(TRANSACTION_ONGOING)
-    }
-
-    /// States the worst problem without building a finding. `unserved` groups have no coordinator.
-    pub fn headline(&self, unserved: u32) -> Option<WorstProblem> {
-        let mut unbuilt: Vec<(&Kind, u32)> = Vec::new();
-        for kind in self.deferred.iter().map(|deferred| deferred.issue.kind()) {
-            match unbuilt.iter_mut().find(|(other, _)| other.id == kind.id) {
-                Some((_, count)) => *count += 1,
-                None => unbuilt.push((kind, 1)),
-            }
-        }
-        // This finding does not list its groups.
-        if self.has_built(NO_BROKER_ALIVE) {
-            unbuilt.push((NO_BROKER_ALIVE, unserved));
-        }
-        worst_problem(&self.built, &unbuilt)
     }
 
     fn has_built(&self, kind: &Kind) -> bool {

@@ -1,11 +1,11 @@
 //! Where the lag is, by topic, partition and member.
 
+use crate::remedy::Remedy;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use orrery_input::copy::{Extras, Progress};
 use orrery_input::tables::{Group, Offset, Tables};
-use orrery_measure::answer::sentence;
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::collect::grouped;
 use orrery_model::base::messages::Message;
@@ -329,23 +329,48 @@ pub fn states(Input { judged, extras, .. }: Input<'_>, ignore: &mut Ignore) -> V
     });
     let mut all = Vec::from_iter(lagging.iter().filter_map(|(id, group)| {
         let duration = age(stalled_ms(id, group, extras)?);
-        let message = Message::new(keys::TABLES_STALLED)
-            .with("group", id.as_str())
-            .with("duration", duration);
         let detail = if group.is_stopped() { Detail::None } else { Detail::Halted };
-        Some(
-            Problem::of(registry::CONSUMPTION_STOPPED, Standing::Known, sentence(message))
-                .with_group(id)
-                .detailed(detail),
+        let problem = Problem::of(
+            registry::CONSUMPTION_STOPPED,
+            Standing::Known,
+            keys::TABLES_STALLED_REASON,
         )
+        .with_group(id)
+        .with("duration", duration)
+        .headed(keys::TABLES_STALLED);
+        Some(problem.followed_by(trend(id, group, extras)).detailed(detail))
     }));
     let ids = || lagging.iter().map(|(id, _)| id);
     let lag = listed_groups(ids()).map(|items| {
-        Problem::of(registry::LAG, Standing::Known, keys::TABLES_LAGGING_GROUPS)
-            .with("items", items)
+        let problem = Problem::of(registry::LAG, Standing::Known, keys::TABLES_LAGGING_GROUPS)
+            .with("items", items);
+        let most = lagging.iter().rev().filter_map(|(id, group)| {
+            Some((group.lag().filter(|lag| *lag >= LAG_MIN)?, id, group))
+        });
+        let Some((lag, id, group)) = most.max_by_key(|(lag, ..)| *lag) else {
+            return problem.headed(keys::TABLES_LAG_UNKNOWN).repaired_by([]);
+        };
+        let headline = Message::new(keys::TABLES_LAGGING)
+            .with("group", id.as_str())
+            .with("lag", lag)
+            .with("unknown", u32::from(group.may_lag_more()));
+        let trend = trend(id, group, extras);
+        let again = trend.is_none().then(|| Remedy::DescribeAgain.step());
+        problem.headed_by(headline).followed_by(trend).repaired_by(again)
     });
     all.extend(lag.map(|problem| problem.about_each(Field::Group, ids())));
     all
+}
+
+/// The lag of a group in an earlier description and in the last.
+fn trend(id: &str, group: &Group, extras: &Extras) -> Option<Message> {
+    let (before, after) = (extras.earlier.get(id)?.lag, Progress::of(group)?.lag);
+    Some(
+        Message::new(keys::TABLES_REPEATED)
+            .with("group", id)
+            .with("before", before)
+            .with("after", after),
+    )
 }
 
 /// For how long several descriptions show that the group has committed nothing, despite a lag.

@@ -20,13 +20,24 @@ pub fn check(tables: &Tables, has_groups: bool, limit: u64) -> Option<Problem> {
             .with("items", listed_groups(groups.clone().map(|(id, _)| id))?)
             .with("lag", groups.filter_map(|(_, group)| group.lag()).max().unwrap_or_default());
         let open = tables.groups.iter().filter(|(_, group)| may_exceed(group));
-        Some(problem.headed(keys::GATE_CAUSE_LAG).about_each(Field::Group, open.map(|(id, _)| id)))
+        let problem = problem.headed(if standing == Standing::Worse {
+            keys::GATE_CAUSE_LAG
+        } else {
+            keys::VERDICT_UNKNOWN
+        });
+        Some(problem.repaired_by([]).about_each(Field::Group, open.map(|(id, _)| id)))
     };
     let exceeded = select(Standing::Worse, keys::GATE_LAG, &|group| group.lag() > Some(limit));
     if exceeded.is_none() && (!has_groups && !tables.has_all_groups || !tables.failures.is_empty())
     {
         let unknown = Problem::of(registry::LAG, Standing::Unknown, keys::GATE_NO_LAG);
-        return Some(unknown.with("limit", limit.to_string()).about([]));
+        return Some(
+            unknown
+                .with("limit", limit.to_string())
+                .headed(keys::VERDICT_UNKNOWN)
+                .repaired_by([])
+                .about([]),
+        );
     }
     exceeded.or_else(|| select(Standing::Unknown, keys::GATE_LAG_UNKNOWN, &may_exceed))
 }

@@ -1,11 +1,10 @@
-//! The result of `diff --fail-on worse` for a screen: the answer, the values to draw, and the rest in a few lines.
+//! What a screen shows beside the answer of `diff`: the values to draw, and the rest in a few lines.
 
 mod pair;
 mod panels;
 
 use std::sync::Arc;
 
-use orrery_input::copy::Extras;
 use orrery_measure::answer::{Answer, Diagnosed, GateStatus, Harm, Stage, Tone, Urgency, counted};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::collect::Collect;
@@ -13,30 +12,18 @@ use orrery_model::base::messages::Message;
 use orrery_model::base::time::WallTime;
 use orrery_model::kaas::movement::Move;
 
-use super::advice::harms::most_urgent;
-use super::conditions::TrendConditions;
-use super::{Compared, OffsetDiff, Request, Restore};
+use super::{Compared, OffsetDiff, Restore};
 use crate::detectors::changes::Regressions;
 use crate::evidence::replicas::Replicas;
-use crate::evidence::{Evidence, Snapshot};
-use crate::ignore::{Field, Ignore, Subject};
+use crate::ignore::{Field, Subject};
 use crate::keys;
 use crate::overview::Blockage;
-use crate::problem::{Detail, Standing};
+use crate::problem::{Detail, Problem, Standing};
 
 pub use self::pair::{Copies, Pair};
 pub use self::panels::{Cell, Measure, Panel, Row, State};
 
 const PANELS_MAX: usize = 2;
-
-/// What the user knows beyond the snapshots.
-#[derive(Clone, Default)]
-pub struct Given {
-    pub ignore: Ignore,
-    pub paths: Vec<String>,
-    pub interval_ms: Option<u64>,
-    pub now: Option<WallTime>,
-}
 
 pub struct Overview {
     pub answer: Answer,
@@ -55,7 +42,7 @@ pub struct Overview {
     pub offsets: OffsetDiff,
     pub moves: Arc<[Move]>,
     pub restore: Restore,
-    /// What would have to be accepted for a pass.
+    /// What the user may accept for a pass. It is empty while more evidence can show a harm.
     pub culprits: Vec<Subject>,
     may_continue: bool,
 }
@@ -68,58 +55,43 @@ pub struct Statement {
 }
 
 impl Overview {
-    /// # Errors
-    /// The snapshots are from two clusters.
-    pub fn of(copies: Pair<'_>, given: Given) -> Result<Self, Message> {
-        let extras @ [old, new] = copies.extras;
-        let request = Request {
-            conditions: Some(TrendConditions::ONLY_WORSE),
-            target: Extras::target_of(&extras, given.paths, given.ignore.texts()),
-            ignore: given.ignore.shared(),
-            asks_for_times: true,
-            ..Request::default()
+    /// `compared` has the condition `worse`. `now` is the time that the user gave for the second volume.
+    #[must_use]
+    pub fn of(compared: &Compared, copies: Pair<'_>, now: Option<WallTime>) -> Option<Self> {
+        let [old, new] = copies.extras;
+        let (situation, judgement, offsets, restore, moves) = match compared {
+            Compared::Volumes(own) => {
+                let moved = own.diff.without_created_and_deleted().1.into_iter();
+                let moves = moved.filter_map(|id| own.diff.move_of(id)).collect();
+                (
+                    own.situation(),
+                    &own.judgement,
+                    own.offsets.clone().unwrap_or_default(),
+                    &own.restore,
+                    moves,
+                )
+            }
+            Compared::Tables(own) => (
+                own.situation(),
+                &own.judgement,
+                own.offsets.clone(),
+                &own.restore,
+                own.changes.moved.clone(),
+            ),
         };
-        let (mut answer, judgement, offsets, restore, moves);
-        let [before, after] = match copies.copies {
-            Copies::Volumes([before, after]) => {
-                [Snapshot::of_volume(before, old), Snapshot::of_volume(after, new)]
-            }
-            Copies::Tables([before, after]) => {
-                [Snapshot::of_tables(before, old), Snapshot::of_tables(after, new)]
-            }
-        };
-        let evidence = Evidence {
-            interval_ms: given.interval_ms,
-            ..Evidence::of(before, after.at(given.now))
-        };
-        match Compared::of(evidence, request)? {
-            Compared::Volumes(mut result) => {
-                result.diff.exclude_created_and_deleted();
-                (answer, moves) = (result.answer(), result.diff.moves(0..usize::MAX));
-                (offsets, restore) = (result.offsets.unwrap_or_default(), result.restore);
-                judgement = result.judgement;
-            }
-            Compared::Tables(result) => {
-                (answer, moves) = (result.answer(), result.changes.moved);
-                (offsets, restore) = (result.offsets, result.restore);
-                judgement = result.judgement;
-            }
-        }
-        let judgement = judgement.ok_or(keys::WORSE_UNKNOWN)?;
-        let (status, worse) = (judgement.gate.status, judgement.worse.unwrap_or_default());
-        // A statement has these problems in words.
-        let codes = super::advice::worse::known(&worse);
-        answer.limits.retain(|limit| Some(limit) != codes.as_ref());
+        let judgement = judgement.as_ref()?;
+        let (status, worse) = (judgement.gate.status, judgement.worse.as_ref()?);
+        let mut answer = situation.compose();
         let is_order_known = copies.is_reversed().is_some();
         let needs_time = match copies.copies {
-            Copies::Volumes(_) => new.time.or(given.now).is_none() && status == GateStatus::Passed,
+            Copies::Volumes(_) => new.time.or(now).is_none() && status == GateStatus::Passed,
             Copies::Tables(_) => worse
                 .open()
                 .any(|problem| matches!(problem.detail, Detail::Lag { needs_interval: true, .. })),
         };
         let is_sure =
             is_order_known && !needs_time && worse.with(Standing::Changed).next().is_none();
-        answer.is_of_gate = true;
+
         answer.urgency = Some(match status {
             GateStatus::Failed => Urgency::StopRollout,
             GateStatus::Passed if worse.is_too_early => Urgency::Wait,
@@ -127,16 +99,11 @@ impl Overview {
             _ => Urgency::Check,
         });
 
-        let source = panels::Source {
-            copies: copies.copies,
-            worse: &worse,
-            offsets: &offsets,
-            restore: &restore,
-        };
+        let source = panels::Source { copies: copies.copies, worse, offsets: &offsets, restore };
         let mut measures = source.measures().into_iter();
         let panels = measures.by_ref().filter_map(|one| source.panel(one));
         let drawn = Vec::from_iter(panels.take(PANELS_MAX));
-        let mut statements = statements(&worse, &offsets, &answer.harms);
+        let mut statements = statements(worse, &offsets, &answer.harms);
         let brokers = source.panel(Measure::Brokers);
         let mut blockages = Vec::new();
         if let Copies::Tables([before, after]) = copies.copies {
@@ -151,10 +118,10 @@ impl Overview {
             let alive = rows.iter().filter(|row| row.after.state == State::Alive);
             statements.push(running(alive.count(), rows.len()));
         }
-        Ok(Self {
-            diagnosed: diagnosed(&worse, &answer),
+        Some(Self {
+            diagnosed: diagnosed(worse, situation.worst(), &answer),
             answer,
-            times: copies.times(given.now),
+            times: copies.times(now),
             is_order_known,
             needs_time,
             omitted_panels: measures.len(),
@@ -163,8 +130,12 @@ impl Overview {
             statements,
             offsets,
             moves: moves.into(),
-            restore,
-            culprits: judgement.culprits,
+            restore: restore.clone(),
+            culprits: if status == GateStatus::Failed || situation.problems.is_empty() {
+                judgement.culprits.clone()
+            } else {
+                Vec::new()
+            },
             may_continue: status == GateStatus::Passed && !worse.is_too_early,
         })
     }
@@ -176,14 +147,15 @@ impl Overview {
             urgency: self.answer.urgency,
             reason: self.answer.reason.clone(),
             harms: self.answer.harms.clone(),
+            lead: self.answer.lead,
             ..Answer::new(self.answer.tone, self.answer.conclusion.clone())
         })
     }
 }
 
-fn diagnosed(worse: &Regressions, answer: &Answer) -> Diagnosed {
+fn diagnosed(worse: &Regressions, worst: Option<&Problem>, answer: &Answer) -> Diagnosed {
     let mut all = Diagnosed::default();
-    for (rank, problem) in most_urgent(worse).into_iter().chain(worse.open()).enumerate() {
+    for (rank, problem) in worst.into_iter().chain(worse.open()).enumerate() {
         let subjects = problem.subjects();
         let named = |field| subjects.iter().filter_map(move |one| one.get(field));
         if rank == 0 {

@@ -97,7 +97,7 @@ impl Source<'_> {
                 )),
                 Detail::Log => name(Field::Topic).map(Measure::Ends),
                 _ if problem.kind.stage == Stage::Offsets
-                    || !problem.is_finding && problem.group().is_some() =>
+                    || !problem.has_file() && problem.group().is_some() =>
                 {
                     name(Field::Group).map(Measure::Offsets)
                 }
@@ -201,7 +201,7 @@ impl Source<'_> {
 
 /// The broker that a problem is about, and its state if only the problem shows that.
 fn blamed(problem: &Problem) -> Option<(String, Option<State>)> {
-    let id = problem.broker().filter(|_| !problem.is_finding)?;
+    let id = problem.broker().filter(|_| !problem.has_file())?;
     Some(match problem.detail {
         Detail::KaasBroker { health, .. } => {
             (id.to_owned(), (health == Some(Health::Alive)).then_some(State::Frozen))

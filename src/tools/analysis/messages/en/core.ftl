@@ -213,9 +213,9 @@ harm-noun = { $noun ->
         [one] group
        *[other] groups
     }
-    [controller] { $count ->
-        [one] controller
-       *[other] controllers
+    [setting] { $count ->
+        [one] setting
+       *[other] settings
     }
    *[file] { $count ->
         [one] file
@@ -225,7 +225,11 @@ harm-noun = { $noun ->
 harm-named = { $noun } { $items }
 harm-counted = { $count } { $noun }: { $items }
 harm-and = { $first }; { $rest }
-harm-sampled = { $count } findings, which include { $rest }
+harm-affects = This affects { $rest }.
+harm-titled = { $label }: { $rest }
+harm-placed = { $rest } ({ $place })
+answer-hold = Hold any rollout, and restart a broker only where a step says so.
+harm-more = And { $count } more.
 heading-evidence = Get the missing evidence
 step-save-offsets =
     .action = Save the offsets of all groups.
@@ -569,22 +573,18 @@ step-stop-for-move =
     .note = A new assignment can move their groups, and a move can rewind or erase the offsets of a running group.
 step-restart-controller =
     .action = Restart the controller, { $broker }.
-    .note = Its groups move. This line saves the offsets, and fails if any are lost.
+    .note = guard saves the offsets, and fails if any are lost.
 step-unless-failover = Skip this if the controller stopped less than 30 s before the snapshot.
 step-restart-silent-controller =
     .warning = If writes to the volume have failed, repair it and let the groups commit again first. Until then, a restart can lose offsets that exist only in memory.
     .action = Restart the controller, { $coordinator }.
-    .note = Its groups move. This line saves the offsets, and fails if any are lost.
+    .note = guard saves the offsets, and fails if any are lost.
 step-stop-for-controller =
     .action = Stop the consumers of all groups.
     .note = The restart of the controller moves groups, and a move can rewind or erase the offsets of a running group.
 step-moves = Working groups that can move ({ $count }): { $items }.
 step-moves-unknown = The input does not show which other groups move.
-step-also-moves = This also moves { $items }.
 step-check-result = Check again after a minute, with consumers running.
-step-other-findings =
-    .action = Then resolve the other findings of this kind.
-    .note = The list of all findings has the steps for each.
 step-whole-copy = Take a complete snapshot, and analyze that.
 step-save-file = Save a copy of { $path }.
 step-start-broker =
@@ -615,11 +615,11 @@ finding-broker-not-answering-advice =
 step-delete-pod =
     .warning = Do not use --force. The groups fail over only when the process of the broker has ended.
     .action = Delete the pod of { $broker }.
-    .note = This line saves the offsets, and fails if any are lost.
+    .note = guard saves the offsets, and fails if any are lost.
 step-unless-just-ready = Skip this if the pod became Ready only seconds before the snapshot.
 step-replace-ready-pod =
     .action = Delete the pod of { $broker }, so that the broker starts again.
-    .note = This line saves the offsets, and fails if any are lost.
+    .note = guard saves the offsets, and fails if any are lost.
 step-stop-exposed =
     .action = Stop the consumers of the broker's groups, and of the groups that are placed by hash.
     .note = The restart can move these groups, and a move can rewind or erase the offsets of a running group.
@@ -668,7 +668,7 @@ step-rename-after-upgrade =
     .action = Once all brokers run kaas 0.3.63 or later, give the file its new name.
 step-restart-coordinator =
     .action = Restart the group's coordinator, which caches offsets.
-    .note = This line saves the offsets, and fails if any are lost.
+    .note = guard saves the offsets, and fails if any are lost.
 step-create-block =
     .action = Check that the volume lacks { $path } too.
     .note = If it has the file, the snapshot is incomplete, and nothing needs a repair.
@@ -678,7 +678,7 @@ step-next-block =
     .note = It must be a multiple of 1000 far above any number that { $broker } has assigned, including to idempotent producers.
 step-restart-broker =
     .action = Restart { $broker }, which reads nextBlock only at startup.
-    .note = This line saves the offsets, and fails if any are lost.
+    .note = guard saves the offsets, and fails if any are lost.
 step-confirm-directory = Confirm that { $path } is a directory.
 step-rename-directory =
     .warning = Do not restart the coordinator until the group has committed again.
@@ -755,24 +755,13 @@ step-old-producer = If the finding remains, make sure that no old instance of th
 
 # The verdict on a volume.
 
-verdict-healthy = Healthy: { verdict-healthy-fact }
-verdict-healthy-fact = no errors or warnings
+verdict-healthy = Healthy: no errors or warnings
 verdict-healthy-if-alike = No errors or warnings, if this release of kaas behaves like the newest model
-verdict-degraded = Degraded: { verdict-degraded-fact }
-verdict-degraded-fact = not all brokers are alive, but there are no errors or warnings
-verdict-inactive-broker = Inconclusive: { verdict-inactive-broker-fact }
-verdict-inactive-broker-fact = a broker has no recent commits; its groups are idle or it is frozen
-verdict-unlisted-broker = Inconclusive: { verdict-unlisted-broker-fact }
-verdict-unlisted-broker-fact = a broker is not listed; it is restarting or was removed
-verdict-rolling-out = The rollout has not finished
+verdict-inactive-broker = A broker has no recent commits, so its groups are idle or it is frozen
+verdict-unlisted-broker = A broker is not listed, so it is restarting or was removed
 verdict-incomplete = No errors or warnings, but some checks could not run
-verdict-damaged = Incomplete snapshot: { $errors ->
-    [one] 1 error
-   *[other] { $errors } errors
-} and { $warnings ->
-    [one] 1 warning
-   *[other] { $warnings } warnings
-}, which may be due to the snapshot
+verdict-damaged = The problems may be due to the damaged snapshot.
+verdict-unknown = The input is incomplete, so some checks could not run
 verdict-worst = { $problem ->
     [no-broker] No broker is alive{ $affected }
     [no-assignment] assignment.json is missing, so a restarted broker serves no group
@@ -845,34 +834,11 @@ verdict-affected = { $count ->
 }
 verdict-finding = { $rest } ({ $code }{ $place })
 verdict-place = {" "}at { $place }
-verdict-pin = "{ $group }" is pinned to { $broker }, which is { $state ->
-    [dead] dead
-   *[gone] not listed
-}.
-verdict-pins = The groups are pinned to brokers that are dead or not listed.
-verdict-unserved = Their consumers cannot join or commit.
 verdict-affected-groups = The groups include { $items }.
-verdict-hold = Hold any rollout until { $code } is resolved.
-verdict-source = Finding: { $code }{ $place }.
 verdict-named = { $count ->
     [1] group "{ $group }"
    *[other] "{ $group }" and "{ $other }"
 }
-verdict-with-counts = { $counts }. { $rest }
-# shared
-verdict-problems = { $errors ->
-    [one] 1 error
-   *[other] { $errors } errors
-}, { $warnings ->
-    [one] 1 warning
-   *[other] { $warnings } warnings
-}
-verdict-outage = { $state ->
-    [dead] Dead
-    [draining] Draining
-   *[gone] Missing from the broker list
-}: { $items }.
-verdict-outage-advice = Unless a restart or scale-down explains this, find the pod and check it with kubectl describe pod.
 start-needs-producer-ids =
     .action = Repair { $path } before { $broker } starts or restarts, or it can reuse producer ids.
     .note = Write {"{"}"nextBlock":N{"}"}, with a multiple of 1000 far above any number that it has assigned.
@@ -907,7 +873,7 @@ version-known = The brokers run kaas { $version }.
 version-later = The brokers run kaas { $tag }, which is later than any model. It is judged as { $version }.
 verdict-later-fields = The files have fields that no modelled release of kaas writes, and those can hide a problem. Update kaas-orrery, or accept that with --kaas-version.
 version-contradicted = This is judged as kaas { $version }, as given with --kaas-version. That contradicts the image tag { $tag }.
-version-open = This depends on the release of kaas, so the problems of every release from { $oldest } to { $version } count. { $state ->
+version-open = This answer has the problems of every release of kaas from { $oldest } to { $version }. { $state ->
     [between] The brokers run one between those.
     [mixed] The brokers run different ones.
    *[unknown] Give the release with --kaas-version, or in the page under Diagnose > Snapshot.
@@ -944,7 +910,6 @@ explain-offsets-not-loaded = { $loadsOnUse ->
 plan-verdict-none = No group changes coordinator
 plan-verdict-unknown = No known group changes coordinator, but the input is incomplete
 plan-kill-pauses = A kill also pauses the records of the partitions that the broker leads, for all groups, until they have new leaders.
-plan-offsets-can-be-lost = Offsets can be lost. { explain-offsets-not-loaded } Before the rollout, save the offsets by copying the volume's __consumer_offsets directory, and stop the consumers that must not skip or repeat records.
 plan-ends-elsewhere = { $count ->
     [one] 1 group ends
    *[other] { $count } groups end
@@ -1023,31 +988,19 @@ plan-order-best = No restart order needs fewer moves ({ $which ->
 # The answer of a plan.
 
 plan-answer-go = Go: { $rest }
+plan-answer-unknown = Cannot tell whether the change is safe: { $rest }
 plan-answer-accepted = { $rest }, apart from what is ignored
 plan-answer-proposal = A proposal, not kaas { $version } ({ $rules }). { $rest }
 plan-proposal-limit = For the steps on a running cluster, make the plan without the changed rules.
-plan-answer-exposed = { verdict-groups } can lose offsets if consumers keep running: { $items }
+plan-answer-exposed = { verdict-groups } can lose offsets if consumers keep running
 plan-answer-all-exposed = All { $count } groups can lose offsets if consumers keep running
-plan-answer-stopped = { $count ->
-    [one] the group that can lose offsets has
-   *[other] the { $count } groups that can lose offsets have
-} not committed for 75 s
-plan-answer-unstored = { verdict-groups } can lose unstored commits, even with the consumers stopped: { $items }
-plan-answer-hold = Hold the { $restart ->
-    [0] change
-   *[other] restart
-}: the cluster is not ready
-plan-answer-condition = Hold: { $rest }
+plan-answer-hold = Hold: { $rest }
 plan-unfinished-rollout = Kubernetes has not finished a change of the StatefulSet, so it may restart a pod at any time.
 plan-do-resolve-hold =
     .action = Analyze the snapshot, and follow the steps of that answer.
     .note = Then plan again from a new snapshot.
 plan-recovery-omits = Times omit pod start-up and DNS, with which a group can need up to 25 s.
 plan-answer-no-go = No-go: { $rest }
-plan-answer-unknown = Cannot tell whether the { $restart ->
-    [0] change
-   *[other] restart
-} is safe: { $rest }
 plan-answer-moves = { $touched } of { $groups ->
     [one] 1 group
    *[other] { $groups } groups
@@ -1055,10 +1008,6 @@ plan-answer-moves = { $touched } of { $groups ->
     [one] changes
    *[other] change
 } coordinator
-plan-answer-recovery = { plan-answer-moves } and { $touched ->
-    [one] recovers
-   *[other] recover
-} within about { $seconds } s
 plan-answer-outage = { $count } of { $groups ->
     [one] 1 group
    *[other] { $groups } groups
@@ -1066,9 +1015,9 @@ plan-answer-outage = { $count } of { $groups ->
 plan-answer-offsets = { verdict-groups } with damaged files { $state ->
     [refused] would stall
    *[silent] can lose offsets
-}: { $items }
-plan-answer-producer-ids = { $items } can assign producer ids that are in use
-plan-answer-only-broker = the only broker cannot restart without downtime
+}
+plan-answer-producer-ids = Producer ids that are in use can be assigned again
+plan-answer-only-broker = The only broker cannot restart without downtime
 plan-reason-only-broker = Until it is back, no client can produce, consume or commit.
 plan-reason-served = Every group has a coordinator after each step{ $count ->
     [0] .
@@ -1077,7 +1026,7 @@ plan-reason-served = Every group has a coordinator after each step{ $count ->
 }
 plan-reason-loss = { $loadsOnUse ->
     [no] A commit that reaches a new coordinator before any member has joined erases the group's other offsets.
-    [yes] A move rewinds or erases offsets if the new coordinator has a stale cache, or if the old one still takes a commit. Unlike a simulated run, a plan must assume both, because a snapshot shows no caches and a stopping broker can still write.
+    [yes] A move rewinds or erases offsets if the new coordinator has a stale cache, or if the old one still takes a commit. A snapshot cannot rule that out.
    *[maybe] A commit that reaches a new coordinator before any member has joined can rewind or erase the group's other offsets.
 }
 plan-reason-transactions = An open transaction can also lose its offsets when a coordinator changes.
@@ -1086,20 +1035,15 @@ plan-answer-separated = A move can separate a group from its transactional id
 plan-reason-separated = Stopping the consumers does not prevent that. Analyze a new snapshot once they run again.
 plan-unseen-transactions = A move can separate a group from a transactional id that commits for it, and kaas then stores none of those offsets. Between transactions, a snapshot does not show which ids those are, so analyze a new one once the applications run again.
 upgrade-warning = If this upgrades kaas from 0.3.7, it hides the offsets of { $items }. Follow the steps of upgrade-hides-offsets in the analysis of a snapshot.
-plan-reason-stopped = A running consumer without new records looks the same, so step 1 still applies.
-plan-reason-outage = The step “{ $action }” leaves them without a running coordinator.
-plan-reason-offsets = { $state ->
-    [refused] A new coordinator refuses their requests until the files are repaired.
-   *[silent] After a move, consumers start from auto.offset.reset.
+plan-reason-stopped = These groups have not committed for 75 s. A running consumer without new records looks the same, so they must still be stopped.
+plan-reason-further = Some of the groups move only if a pod briefly leaves the broker list.
+plan-reason-outage = The step “{ $action }” leaves { verdict-groups } without a running coordinator.
+tables-plan-reason-outage = The step “{ $action }” leaves the offsets partitions of { verdict-groups } offline or below min.insync.replicas.
+plan-reason-offsets = A new coordinator cannot load the offsets of { $items }. { $state ->
+    [refused] It refuses their requests until the files are repaired.
+   *[silent] Their consumers then start from auto.offset.reset.
 }
 plan-unstored = Commits may not be stored for { verdict-groups }, so a move can lose them even with consumers stopped: { $items }.
-plan-harm-outage = { $count } of { $groups ->
-    [one] 1 group
-   *[other] { $groups } groups
-} cannot commit after the step “{ $action }”.
-plan-harm-damaged = A new coordinator cannot load the files of { verdict-groups }: { $items }.
-plan-harm-producer-ids = { $items } can assign producer ids that are in use.
-plan-other-problems = The snapshot also has these problems, which do not hold a restart: { $items }. Analyze it for their steps.
 overview-title = { $label }: { verdict-groups }
 overview-notes = Details that need no action
 # The same headings, short enough to stand below the name of a group.
@@ -1154,19 +1098,13 @@ overview-label = { $variant ->
 overview-not-committing = Not committing
 step-three-voters = Add controllers until the quorum has three voters.
 step-find-offsets = Analyze each snapshot to see why it lacks the offsets of the group.
-plan-harm-exposed = { verdict-groups } can lose offsets in a move unless the consumers are stopped: { $items }.
-plan-harm-exposed-further = { plan-harm-exposed } Some of them move only if a pod briefly leaves the broker list.
 plan-heading-change = Change the plan
 plan-heading-repair = Repair the damaged files
 plan-heading-replicas = Prepare the replicas
 plan-heading-check = Check the cluster
 plan-heading-again = Plan again
 plan-heading-run = Carry out the plan
-plan-reason-producer-ids = A broker that starts takes its next id from its file in producer_ids, which is missing, damaged or too low.
-plan-reason-errors = The volume has { $count ->
-    [one] 1 error
-   *[other] { $count } errors
-} that the plan does not simulate.
+plan-reason-producer-ids = At its start, { $items } takes the next id from a file in producer_ids that is missing, damaged or too low.
 plan-reason-times = This snapshot lacks the modification times that would show a frozen broker.
 plan-cost-scope = If the consumers keep running
 plan-cost-touched = Groups that change coordinator
@@ -1193,7 +1131,7 @@ plan-do-find-broker =
 plan-do-check-brokers = Check that every broker responds, or take a new snapshot with tar on a broker.
 plan-do-stop-consumers =
     .action = Stop the consumers of { $whose }.
-    .note = They stay stopped until the last step. guard first waits until they have not committed for 75 s. Then allow about a minute for each broker.
+    .note = guard waits until they have not committed for 75 s.
 plan-do-stop-all =
     .action = Stop the consumers of all groups.
     .note = The next step can make any group load its offsets anew, so guard waits until none has committed for 75 s.
@@ -1211,7 +1149,7 @@ plan-do-check-certificate =
        *[maybe] If it does not, renew the certificate. Restart that broker if it keeps serving the old one.
         [no] If it does not, renew the certificate and then restart that broker, which loads it only once.
     }
-plan-do-start-consumers = If every guard line and check above has passed, start the consumers again.
+plan-do-start-consumers = If no step has failed, start the consumers again.
 plan-repairs = This restart repairs that.
 plan-do-restart = Restart { $count ->
     [one] broker { $brokers }.
@@ -1229,7 +1167,7 @@ plan-do-scale =
     [one] 1 broker
    *[other] { $count } brokers
 }.
-    .note = CHART must be the installed version, because another one replaces every pod. This line saves the offsets, waits for the brokers, and fails if anything got worse. Set broker.replicaCount in your file of values too, or the next upgrade undoes it.
+    .note = CHART must be the installed version, because another one replaces every pod. Set broker.replicaCount in your file of values too, or the next upgrade undoes it.
 plan-do-whole-input = Add what the input lacks, and plan again.
 plan-do-again = After the repairs, take a new snapshot, and plan again from that.
 plan-gate-exceeded = the plan is over the limit on { $metric }: { $value }, at most { $limit } allowed
@@ -1250,8 +1188,6 @@ plan-note-partitions = The unconsumed time of { $count ->
     [one] 1 rebalance
    *[other] { $count } rebalances
 } is unknown, because the group has no readable offsets to count its partitions from.
-plan-note-frozen = A broker may be frozen, but the plan counts it as running. Check it first.
-plan-note-no-commits = A broker has no recent commits. The plan assumes that it is not frozen.
 plan-note-files = The snapshot of the volume is incomplete, so groups may be missing. Take a new snapshot.
 
 # Invalid JSON arguments.
@@ -1259,6 +1195,8 @@ plan-note-files = The snapshot of the volume is incomplete, so groups may be mis
 request-change-kind = A change needs exactly one of: { $known }.
 request-scale = Broker "{ $broker }" is not numbered like kaas-0, so the cluster cannot be scaled. Add or remove brokers by name.
 request-no-name = A new broker needs a name.
+# shared
 request-assignment-missing = The volume has no assignment.json, so coordinators cannot be determined.
 request-assignment-unreadable = It cannot be read ({ $reason }).
 request-member-twice = The member "{ $member }" occurs twice.
+worse-do-start-others = If no step has failed, start the consumers again, except those of the groups whose offsets are yet to be restored.

@@ -4,10 +4,8 @@ tables-more-unread = Further lines that could not be read: { $count }.
 
 ## The verdict
 
-tables-healthy = Healthy: no errors or warnings
 tables-lag-unknown = No errors or warnings, but the lag of { $items } is unknown
 tables-no-commits = Partitions with records have no committed offset in { $items }. That is normal for an application that stores its own offsets. Otherwise check that it commits: after a restart it starts from auto.offset.reset.
-tables-incomplete = No problems found, but some checks need more tables
 tables-summary-groups = Apache Kafka, { $count ->
     [0] no groups in the input
     [one] 1 group
@@ -26,11 +24,6 @@ tables-summary-brokers = kcat -L lists { $count ->
     [one] 1 broker
    *[other] { $count } brokers
 }, but not __consumer_offsets
-tables-damaged = Incomplete: { tables-damaged-fact }
-tables-damaged-fact = some lines could not be read
-tables-failed = Incomplete: { tables-failed-fact }
-tables-failed-fact = a command failed or was interrupted
-tables-from-incomplete = { $headline }, and the input is incomplete
 tables-lagging = Group "{ $group }" has a lag { $unknown ->
     [0] of
    *[other] of at least
@@ -38,9 +31,9 @@ tables-lagging = Group "{ $group }" has a lag { $unknown ->
 tables-no-trend =
     .action = Describe the groups again in a minute.
     .note = One table cannot show whether lag grows or shrinks, so compare the two, in the page or with kaas-orrery diff.
-tables-repeated = The input describes "{ $group }" more than once, and its lag went from { $before } to { $after }.
-tables-stalled = Group "{ $group }" is stalled: it committed nothing for { $duration }
-tables-stalled-advice = Diagnose the logs of its consumers. Open them in the page, or with kaas-orrery diagnose.
+tables-repeated = The lag of "{ $group }" went from { $before } to { $after }.
+tables-stalled = Group "{ $group }" is stalled
+tables-stalled-reason = "{ $group }" committed nothing for { $duration }.
 finding-under-replicated = { $count ->
     [one] 1 partition of { $items } has
    *[other] { $count } partitions of { $items } have
@@ -349,11 +342,9 @@ tables-diff-headline = { $total ->
 }
 tables-diff-reversed = The second tables are older than the first, or their topics were created again. Swap the snapshots
 tables-diff-no-offsets = No lag to compare: each group is ignored, or has no offsets in one set of tables
-tables-diff-interval = The tables are { $time } apart.
 tables-diff-no-interval = The tables have no times, so no time left is estimated, and the records that arrive between two commits can look like a slow group. Run date before each command, or give --interval (library: intervalMs).
 tables-diff-same = No offset has changed at all. Check that the two inputs are not the same output.
 tables-diff-commits = Tables show commits, not processing: a consumer that commits less often than they were taken looks stalled.
-tables-diff-coordinators = Groups that changed coordinator: { $count } of { $total }.
 tables-moved-leader = Its offsets partition has another leader.
 tables-moved-offline = Its offsets partition is offline.
 tables-trend-unknown = No partition has a committed offset in both tables.
@@ -384,7 +375,7 @@ tables-trend-former-topics = { $trend } Partitions that were not judged because 
 gate-invalid = { $value } is not a condition; expected error, warning, info, none or "lag>N"
 gate-lag-in-volume = A kaas volume has no log end offsets, so it shows no lag. "lag>N" needs the output of kafka-consumer-groups --describe.
 gate-not-checked = --fail-on { $severity } cannot pass, because some checks could not run.
-gate-not-healthy = --require-healthy: { $verdict }
+gate-not-healthy = --require-healthy cannot pass, because the input does not show that the cluster is healthy.
 # shared
 gate-damaged = Part of the input is cut off or could not be read.
 gate-lag = --fail-on "lag>{ $limit }": { $count ->
@@ -393,30 +384,15 @@ gate-lag = --fail-on "lag>{ $limit }": { $count ->
 } { $lag } records.
 gate-lag-unknown = --fail-on "lag>{ $limit }" cannot pass, because the lag is not known in full for { $items }. Rows are missing, or partitions with records have no valid committed offset.
 gate-no-lag = --fail-on "lag>{ $limit }" cannot pass, because a command failed or no group is described. Add the output of kafka-consumer-groups --describe.
-gate-cause-lag = { $count ->
-    [one] group { $items } has a lag of
-   *[other] { $count } groups ({ $items }) have a lag of up to
-} { $lag } records, above the limit of { $limit }
-gate-cause-lag-passed = no group in the tables lags by more than { $limit } records
+gate-cause-lag = The lag is above the limit of { $limit } records
+gate-cause-lag-passed = No group in the tables lags by more than { $limit } records
 gate-cause-findings-passed = { $severity ->
     [none] no severity of finding fails this check
     [error] no errors
    *[other] no errors or warnings
 }
-gate-cause-notes = the report has { $count ->
-    [one] 1 note
-   *[other] { $count } notes
-}, and --fail-on info fails on any
-gate-cause-unknown = the input does not allow every check
-gate-notes-hint = A healthy cluster has notes too; use --fail-on warning or --require-healthy.
-gate-health-hint = --fail-on checks only findings. To require that all brokers are up and all checks pass, add --require-healthy.
+gate-cause-notes = --fail-on info fails on any note, and a healthy cluster has notes too
 gate-trend-invalid = { $value } is not a condition; expected worse, lost, reset, stalled, slow, no-restart or none
-gate-trend = --fail-on { $trend }: { $trend ->
-    [lost] committed offsets of { $items } are gone
-    [reset] committed offsets of { $items } have moved back
-    [slow] the lag of { $items } does not shrink
-   *[stalled] the lag of { $items } is not being consumed
-}.
 gate-trend-unknown = --fail-on cannot pass, because the progress of { $items } is not known in full. Rows are missing or new, offsets moved back, or partitions with records have no valid committed offset.
 gate-trend-lone = --fail-on cannot pass, because only one of the tables describes { $items }.
 gate-trend-described = Only groups whose offsets the tables describe are judged.
@@ -445,15 +421,9 @@ offsets-diff-kept = { $count ->
     [0] No committed offset could be compared
     [one] The committed offset was neither lost nor moved back
    *[other] None of { $count } committed offsets was lost or moved back
-}{ $unknown ->
-    [0] {""}
-    [one] ; the offsets of 1 group are unknown
-   *[other] ; the offsets of { $unknown } groups are unknown
 }
 offsets-diff-reversed = Offsets were not compared, because the second volume is older than the first
 offsets-diff-not-compared = The offsets of { $items } could not be compared, because a snapshot lacks them or they cannot be read.
-offsets-diff-lost-advice-kaas = { diff-reason-lost } Unless the group or topic was deleted on purpose, keep the first snapshot and follow the steps of kaas-orrery diff --restore. Records since that snapshot are read again.
-offsets-diff-reset-advice = A group whose offset has moved back reads those records again, unless its topic was created again.
 
 ## The answer to a difference
 
@@ -464,29 +434,19 @@ diff-answer-moved = { $moved ->
        *[other] { $groups } groups
     }
 } changed coordinator
-diff-answer-common = { $moved } of { $groups ->
-    [one] 1 group
-   *[other] { $groups } groups
-} on both sides changed coordinator
-diff-answer-partial = Incomplete comparison: { $moved } of { $groups ->
-    [one] 1 known group
-   *[other] { $groups } known groups
-} changed coordinator
-diff-answer-none-known = Incomplete comparison: no group is known
-diff-answer-none-common = The two sides have no group in common
+diff-answer-partial = Incomplete comparison: { $groups ->
+    [0] no group is known
+    [one] { $moved } of 1 known group changed coordinator
+   *[other] { $moved } of { $groups } known groups changed coordinator
+}
 diff-offsets-only = A snapshot has only the offsets files, so brokers and coordinators were not compared.
-diff-answer-unserved = { $count ->
-    [one] 1 group is
-   *[other] { $count } groups are
-} left without a running coordinator
-diff-reason-lost = If its coordinator reports no offset, a consumer starts from auto.offset.reset, and skips or repeats records.
+diff-reason-lost = Without an offset, { $items } can start from auto.offset.reset, and skip or repeat records.
+diff-reason-reset = { $items } will read those records again, unless the topic was created again.
 diff-reason-moved = Between the snapshots, "{ $group }" moved from { $from } to { $to }{ $count ->
     [0] {""}
    *[other] , and { $count } more of these groups moved too
 }. In kaas, a move can rewind or erase offsets.
-diff-reason-reversed = The changes of coordinator are shown backwards.
 diff-of-group = "{ $group }": { $rest }
-diff-share = { $count } of { $total }
 diff-gap = { $which ->
     [before] Before
     [after] After
@@ -495,6 +455,7 @@ diff-gap = { $which ->
 diff-do-swap = Swap the two snapshots, so that the older one comes first.
 diff-do-write = Write the older offsets to files, with a script that commits them.
 diff-do-stop = Stop the consumers of { $whose }.
+diff-do-stop-unnamed = Stop the consumers of the group.
 diff-heading-restore = Restore the offsets of { $count ->
     [one] "{ $group }"
    *[other] { $count } groups
@@ -508,15 +469,7 @@ diff-unless-read = Skip this if the consumers have read all records that were wr
 diff-do-truncated =
     .action = Reset only the truncated partitions to their start: { $items }.
     .note = All records that they still have are read again.
-harm-offsets-lost = "{ $group }" has no offset for { $count ->
-    [one] { $items }. It was { $high }.
-   *[other] { $count } partitions: { $items }.
-}
-harm-offsets-reset = "{ $group }" went back in { $count ->
-    [one] { $items }, from { $high } to { $low }
-   *[other] { $count } partitions: { $items }
-}.
-harm-offsets-idle = The group had no members before the step, so its offsets may have expired.
+harm-offsets-idle = { $items } had no members before the step, so the offsets may have expired.
 diff-do-recreated =
     .action = Reset each recreated topic to its start, because the old offsets do not fit it: { $items }.
     .note = All that was read from it is repeated.
@@ -532,7 +485,7 @@ diff-heading-restore-unnamed = Restore the offsets
 diff-steps-redacted = Steps that need real names are left out. Before you repair the cluster, compare the snapshots again without redaction.
 diff-do-start =
     .action = If the offsets are restored, start the consumers.
-    .note = They repeat all records from those offsets on. Before you resume a rollout, make a new plan from a new snapshot, and follow its steps.
+    .note = They repeat all records from those offsets on. Before you resume a rollout, plan from a new snapshot.
 diff-left-unknown = Records may stay unread where that snapshot has no offset: { $items }.
 diff-left-deleted = The offsets of deleted topics cannot be restored: { $items }.
 diff-left-unnamed = These offsets get no restore, because their file can belong to either of two groups: { $items }. Later releases of kaas encode / and % in file names. Give the version of kaas, or compare with a snapshot that pins the group.
@@ -548,18 +501,18 @@ diff-do-restore =
     [one] the group
    *[other] each group
 } to their older values, also those that look intact.
-    .note = Such an offset may have been lost too, and committed again after a skip. The script waits until the group is Empty.
+    .note = A later commit can hide a loss. The script waits until the group is Empty.
 diff-do-edit = If a topic was created again, first set its offsets in the CSV files to 0.
 diff-do-check =
     .action = Check the offsets files in a new snapshot.
-    .note = kaas can report success for a commit that it has not stored, for example if the commit equals its stale cache.
+    .note = kaas can confirm a commit without storing it.
 diff-gate-passed = --fail-on { $conditions } found nothing
-diff-gate-unknown = the input does not show all that --fail-on { $conditions } needs
+diff-gate-unknown = The input does not show all that --fail-on { $conditions } needs
 diff-gate-failed = { $trend ->
-    [lost] committed offsets of { $items } are gone
-    [reset] committed offsets of { $items } have moved back
-    [slow] the lag of { $items } does not shrink
-   *[stalled] the lag of { $items } is not being consumed
+    [lost] Committed offsets of { $items } are gone
+    [reset] Committed offsets of { $items } have moved back
+    [slow] The lag of { $items } does not shrink
+   *[stalled] The lag of { $items } is not being consumed
 }
 
 ## explain
@@ -620,8 +573,7 @@ tables-plan-start = A restarted broker catches up and regains its preferred part
 tables-plan-add = A new broker coordinates no group until offsets partitions are reassigned to it.
 tables-plan-remove = The replicas of a removed broker are not reassigned.
 tables-plan-scope = Moves and times assume that the controllers keep their quorum, and that unclean leader election is off. Brokers without replicas and the time to load offsets are not included.
-tables-plan-reason-outage = The step “{ $action }” leaves their offsets partitions offline or below min.insync.replicas.
-tables-plan-reason-unwritable = The groups on those partitions cannot commit or finish a rebalance.
+tables-plan-reason-unwritable = The groups on { $count } offsets partitions cannot commit or finish a rebalance.
 tables-plan-do-replicas = Reassign the failing partitions to more replicas than min.insync.replicas.
 tables-plan-do-unless = If clients cannot tolerate the downtime, reassign these topics to more replicas than min.insync.replicas.
 tables-plan-do-move = Reassign all replicas to brokers that stay, while the others still run.
@@ -634,7 +586,7 @@ tables-plan-stranded = { $count ->
     [one] 1 replica is
    *[other] { $count } replicas are
 } still on a broker that is removed
-tables-plan-reason-stranded = Kafka does not replace them, so their partitions stay under-replicated, and the next restart can stop writes.
+tables-plan-reason-stranded = Kafka does not replace the replicas of a removed broker. Their partitions stay under-replicated, and the next restart can stop writes.
 tables-plan-readers = This affects producers and these groups: { $items }.
 tables-plan-no-readers = This affects the producers. The input shows no group that consumes an affected topic.
 tables-plan-partitions = After “{ $action }”, { $state ->
@@ -678,7 +630,7 @@ tables-plan-cause = { $cause ->
    *[too-few-replicas] Partitions have too few replicas to spare one.
 }
 tables-plan-do-guard = Each line waits for the replicas of all topics, and fails if offsets were lost or a group stalls.
-tables-plan-do-elect = After each restart, a preferred leader election gives the broker its partitions back. It is guarded too, because clients use the broker only then.
+tables-plan-do-elect = After each restart, a preferred leader election gives the broker its partitions back.
 tables-plan-do-leader-last = The active controller is last, so that the controllers elect a leader only once.
 
 ## Exemptions
@@ -718,11 +670,10 @@ worse-passed = { $count ->
 }
 worse-follower = Broker { $broker } awaits the preferred leader election.
 volumes-unrelated = Check that the snapshots are not from two clusters, because they have no group and no topic in common.
-worse-between = Between the snapshots: { $rest }
-worse-unknown = the snapshots do not show whether something got worse
-worse-maybe-skipped = records may have been skipped
-worse-maybe-lost = offsets may have been lost
-worse-known = Already in the first snapshot: { $items }.
+worse-unknown = The snapshots do not show whether something got worse
+worse-maybe-skipped = Records may have been skipped
+worse-maybe-lost = Offsets may have been lost
+worse-known = The cluster already had these problems: { $items }.
 worse-offsets = { $count ->
     [one] 1 committed offset of "{ $group }" in { $topic } has
    *[other] { $count } committed offsets of "{ $group }" in { $topic } have
@@ -749,7 +700,7 @@ worse-do-pod =
     .condition = Skip this if a restart or a scale-down explains it.
     .action = Check the broker's pod.
     .note = It is not Ready while READINESS GATES shows 0/1, and kubectl describe pod shows why. Then check the cluster again.
-worse-rollout = the StatefulSet has not finished its rollout
+worse-rollout = The StatefulSet has not finished its rollout
 worse-rollout-new = The StatefulSet has a change that Kubernetes has not begun yet.
 worse-rollout-updating = The StatefulSet has updated { $updated } of { $total } pods.
 worse-rollout-scaling = The StatefulSet has { $count ->
@@ -776,7 +727,7 @@ worse-do-start =
    *[other] brokers { $items }, unless they run
 }.
     .note = If a running broker stays out of sync, look for fetch errors in its log. This command only checks: wait until it prints no partition.
-worse-do-others = Then repair the other problems of this kind in the same way, and compare a new snapshot.
+worse-do-others = Then repair the other problems of this kind in the same way.
 worse-do-other-brokers = Then do the same for { $count ->
     [one] broker { $items }.
    *[other] brokers { $items }, one at a time.
@@ -785,7 +736,7 @@ worse-do-elect =
     .action = Elect the preferred leaders of all topics.
     .note = By default, Kafka does so itself within 5 minutes. Then save the tables again.
 worse-frozen = { $broker } may be frozen
-worse-no-commits = the groups of { $broker } have stopped committing
+worse-no-commits = The groups of { $broker } have stopped committing
 worse-silent = { $broker } is listed as alive, but has stored no commit for { $age }. These groups were committing before: { $items }.
 worse-do-check =
     .action = Check that { $broker } responds.
@@ -793,20 +744,7 @@ worse-do-check =
 worse-do-consumers =
     .action = Look for the cause in the consumers' logs.
     .note = Check that they run and commit at least once a minute.
-worse-stopped = group "{ $group }" no longer keeps up with topic { $topic }
-worse-several = { $count } { $code ->
-    [consumption-stopped] groups no longer keep up
-    [broker-stopped-committing] brokers may be frozen
-    [restarted-again] brokers keep going down
-    [setting-changed] settings of brokers have changed
-    [producer-ids-reset] brokers may assign producer ids twice
-    [log-truncated] topics have lost records
-    [partition-offline] topics have offline partitions
-    [groups-stopped-committing] brokers store no more commits
-    [replicas-reduced] topics have fewer replicas than before
-    [transaction-state-lost] transactional ids have lost their state
-   *[other] brokers have not recovered
-} ({ $items })
+worse-stopped = Group "{ $group }" no longer keeps up with topic { $topic }
 worse-no-owner = No member of "{ $group }" owns a partition of { $topic } any more. { $after ->
     [0] Records wait in partitions without a committed offset.
    *[other] Its lag went from { $before } to { $after }.
@@ -866,7 +804,7 @@ worse-deleted-reason = "{ $group }" had not read { $count ->
     [one] 1 record
    *[other] { $count } records
 } of { $items } that the log no longer has.
-worse-deleted = records were deleted before they were read
+worse-deleted = Records were deleted before they were read
 worse-do-resend =
     .action = If no broker has the records any more, have the producers send them again.
     .note = No offset brings them back.
@@ -877,6 +815,7 @@ worse-jumped-idle = { $items } committed a whole backlog although no snapshot sh
 worse-controller-unstable = The controller has changed { $count } times, which is more than the restarts explain.
 worse-changed = Changed: { $rest }
 worse-more-changes = Also changed: { $items }.
+worse-more-doubts = Also unclear: { $items }.
 worse-routine = Routine: { $rest }.
 worse-routine-pair = { $first }, { $rest }
 worse-routine-kind = { $which ->
@@ -917,12 +856,12 @@ worse-unless-reduced = Skip this if the replication factor was lowered on purpos
 worse-do-add-replicas =
     .action = Give these partitions the replicas that they had.
     .note = This copies their records without a throttle.
-worse-transaction = the transaction state of "{ $transaction }" is lost
+worse-transaction = The transaction state of "{ $transaction }" is lost
 worse-transaction-reason = txn_state no longer has the producer id and epoch of "{ $transaction }". kaas cannot end its open transaction, or fence an older producer with that id.
 worse-do-producers =
     .action = Stop every producer with such a transactional id, and start only one for each id.
     .note = If a transaction was open, check that consumers with read_committed still advance.
-worse-interrupted = the step took { $count ->
+worse-interrupted = The step took { $count ->
     [one] { $items }
    *[other] { $count } partitions
 } { $state ->
@@ -933,7 +872,7 @@ worse-interrupted-reason = During the step, { $items } had { $state ->
     [below-min-isr] too few in-sync replicas for writes with acks=all
    *[offline] no leader
 }. That outage has ended.
-worse-quorum-interrupted = the step cost the controllers their quorum for a time
+worse-quorum-interrupted = The step cost the controllers their quorum for a time
 worse-quorum-interrupted-reason = During the step, no majority of the controllers was working. The quorum is back.
 worse-quorum-suspected = The controllers elected a new leader while they had none to spare. If the step restarted the old leader, there was no quorum until it returned.
 guard-exposed-partitions = Replicas of { $items } are out of sync. Stopping any of these brokers interrupts those partitions: { $brokers }.
@@ -944,7 +883,7 @@ worse-unlisted-leader = { $count ->
    *[other] { $count } partitions have a leader that is
 } not among the brokers
 worse-unlisted-leader-reason = assignment.json makes { $broker } the leader of { $items }, but does not list that broker.
-worse-went-back = the volume has gone back to an older state
+worse-went-back = The volume has gone back to an older state
 worse-went-back-reason = The second snapshot was taken later, but its files are older.
 worse-do-check-volume =
     .warning = If the records went back too, the first snapshot's offsets do not fit them, so do not restore those.
@@ -963,8 +902,8 @@ worse-do-restart-grown =
 worse-do-commit-grown =
     .action = Commit the saved offsets again, and check that this prints a row for each.
     .note = The file must be on the host where the tool runs.
-worse-voters = the quorum has fewer voters than before
-worse-setting = a setting has changed, and puts records at risk
+worse-voters = The quorum has fewer voters than before
+worse-setting = A setting has changed, and puts records at risk
 worse-standstill = { $count ->
     [one] a partition stands
    *[other] { $count } partitions stand
@@ -975,7 +914,7 @@ worse-leader-standstill = { $count ->
    *[other] all { $count } busy partitions of broker { $broker } stand
 } still ({ $items })
 worse-leader-standstill-reason = The offsets of { $items } have all but stopped, while those on other brokers kept advancing. Their leader is broker { $broker }.
-worse-writes-collapsed = most writes have stopped
+worse-writes-collapsed = Most writes have stopped
 worse-most-writes = Fewer than half as many records arrive as before the step. The writes to { $items } have fallen.
 worse-fewer-writes = Writes to { $items } fell by over a third since the step.
 worse-unless-finished = Skip this if the producers have finished their work.
@@ -1033,19 +972,19 @@ worse-version-reused = assignment.json has changed, but has the same version
 worse-version-reused-reason = Both files have controller epoch/version { $assignment }, so brokers that have loaded the first ignore the second.
 unseen-healthz = Not checked: whether every broker gets heartbeats. kaas-orrery copy asks each broker's /healthz from inside a broker's pod.
 worse-readers = This affects { $items }.
-worse-halted = running consumers have stopped committing in some partitions
+worse-halted = Running consumers have stopped committing in some partitions
 worse-halted-reason = { $rest } committed nothing in { $items } for { $time }, although records wait there.
 worse-halted-leader = Broker { $broker } leads these partitions, and no group advances in any partition that it leads.
 worse-moved-without-restart = { $rest } moved to { $items }, although no pod has restarted.
-worse-restarted = broker { $broker } keeps going down
+worse-restarted = Broker { $broker } keeps going down
 worse-restarted-reason = { $which ->
     [kaas] The process of { $broker } has restarted { $count } times since the first snapshot.
    *[kafka] Broker { $broker } has left the in-sync replicas { $count } times since the step began.
 }
 worse-deposed = Broker { $broker } had got its partitions back, and has lost them all again.
-worse-relapsed = broker { $items } may keep going down
+worse-relapsed = Broker { $items } may keep going down
 worse-relapsed-reason = After broker { $items } was back, the groups could not be read { $count } times. A broker that crashes can catch up between two snapshots.
-worse-too-many = more brokers were down than the step explains
+worse-too-many = More brokers were down than the step explains
 worse-voters-reason = The voters went from { $before } to { $after }.
 worse-unless-voters = Skip this if the voters were removed on purpose.
 worse-unless-quiet = Skip this if the producers have no records for these partitions.
@@ -1059,7 +998,7 @@ worse-do-find-crash =
 worse-do-one-at-a-time =
     .action = Find out what stopped the other brokers.
     .note = If your command restarts several on purpose, give guard their number with --expect-restart.
-worse-no-evidence = the cluster may have been down during the step
+worse-no-evidence = The cluster may have been down during the step
 worse-gap = { $which ->
     [log] The metadata log stood still for at least { $time } before { $stamp }, as it does while the controllers have no quorum.
     [quorum] kafka-metadata-quorum gave no answer for { $time } until { $stamp }, so the controllers may have had no quorum.
@@ -1183,8 +1122,7 @@ worse-not-earlier = The earlier snapshot must be from the same cluster and older
 worse-same-files = Both snapshots have identical files: no broker has written anything, or they are the same snapshot.
 worse-same-time = Both tables have the same time. Check that they are not the same output.
 worse-too-close = "{ $group }" committed nothing in { $items }, but may commit only once a minute. Only snapshots that are { $time } apart would show whether it has stopped.
-worse-no-times = The lag of "{ $group }" in { $topic } went from { $before } to { $after }, and the tables have no times to judge that by.
-worse-no-interval = { worse-no-times } Give --interval (library: intervalMs).
+worse-no-interval = The lag of "{ $group }" in { $topic } went from { $before } to { $after }, and the tables have no times to judge that by. Give the interval between them (--interval; library: intervalMs).
 worse-short-interval = The tables are only { $time } apart. A group that stopped in between shows after 75 s.
 worse-not-compared = "{ $group }" may have lost offsets: a snapshot has none or only some of them, or they cannot be read.
 worse-needs-topic = Only kafka-topics --describe --topic __consumer_offsets shows whether its brokers are back. A snapshot lacks that output.
@@ -1196,12 +1134,8 @@ worse-do-compare =
     .note = Until then, more offsets can be lost.
 worse-no-restart = The snapshots show no restart: no pod was replaced, and no node has lost its leadership.
 worse-do-later = Wait 90 s, and then compare a new snapshot with the first one.
-worse-do-interval = Enter how far apart the snapshots were taken.
 worse-idle = Not checked: whether brokers are frozen. No group is committing, and without the times that kaas-orrery copy records, an idle cluster looks the same.
-worse-no-now = Not checked without { $asks ->
-    [0] --now
-   *[other] the time of the second snapshot
-}: whether all brokers have stopped writing.
+worse-no-now = Not checked without the time of the second snapshot (--now): whether all brokers have stopped writing.
 
 ## The overview of two snapshots
 

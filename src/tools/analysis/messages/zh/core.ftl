@@ -198,13 +198,17 @@ harm-noun = { $noun ->
     [broker] broker
     [transaction] 事务
     [group] 消费者组
-    [controller] 控制器
+    [setting] 设置
    *[file] 文件
 }
 harm-named = { $noun } { $items }
 harm-counted = { $noun }（{ $count } 个）：{ $items }
 harm-and = { $first }；{ $rest }
-harm-sampled = { $count } 项检查结果，例如 { $rest }
+harm-affects = 受影响的有{ $rest }。
+harm-titled = { $label }：{ $rest }
+harm-placed = { $rest }（{ $place }）
+answer-hold = 请暂停滚动更新，只在步骤要求时重启 broker。
+harm-more = 另有 { $count } 项。
 heading-evidence = 补充缺少的证据
 step-save-offsets =
     .action = 保存所有组的 Offset。
@@ -544,22 +548,18 @@ step-stop-for-move =
     .note = 新的分配可能迁移它们的消费者组，而迁移可能回退或抹掉运行中的组的 Offset。
 step-restart-controller =
     .action = 重启控制器 { $broker }。
-    .note = 它协调的消费者组会迁移。这一行会保存 Offset，若有丢失则失败。
+    .note = guard 会保存 Offset，若有丢失则失败。
 step-unless-failover = 如果控制器在快照之前不到 30 秒才停止，请跳过。
 step-restart-silent-controller =
     .warning = 如果写入卷曾经失败，请先修复卷并让消费者组重新提交。在此之前，重启可能丢失只存在于内存中的 offset。
     .action = 重启控制器 { $coordinator }。
-    .note = 它的消费者组会迁移。这一行会保存 offset，若有丢失则失败。
+    .note = guard 会保存 Offset，若有丢失则失败。
 step-stop-for-controller =
     .action = 停止所有组的消费者。
     .note = 控制器重启会迁移消费者组，而迁移可能回退或抹掉运行中的组的 Offset。
 step-moves = { $count } 个正常工作的组可能迁移：{ $items }。
 step-moves-unknown = 输入未显示还有哪些组会迁移。
-step-also-moves = { $items } 也会随之迁移。
 step-check-result = 一分钟后，在消费者运行时再检查一次。
-step-other-findings =
-    .action = 然后处理其他同类诊断结果。
-    .note = 全部诊断结果的列表中有各自的步骤。
 step-whole-copy = 获取完整的快照，再分析它。
 step-save-file = 保存 { $path } 的副本。
 step-start-broker =
@@ -590,11 +590,11 @@ finding-broker-not-answering-advice =
 step-delete-pod =
     .warning = 不要使用 --force。broker 进程结束后，这些组才会故障转移。
     .action = 删除 { $broker } 的 Pod。
-    .note = 这一行会保存 Offset，并在有 Offset 丢失时失败。
+    .note = guard 会保存 Offset，若有丢失则失败。
 step-unless-just-ready = 如果该 Pod 在快照前几秒才就绪，请跳过这些步骤。
 step-replace-ready-pod =
     .action = 删除 { $broker } 的 Pod，让 broker 重新启动。
-    .note = 这一行会保存 Offset，并在有 Offset 丢失时失败。
+    .note = guard 会保存 Offset，若有丢失则失败。
 step-stop-exposed =
     .action = 停止该 broker 所协调的组以及按哈希放置的组的消费者。
     .note = 重启可能迁移这些组，而迁移可能回退或抹掉运行中的组的 Offset。
@@ -643,7 +643,7 @@ step-rename-after-upgrade =
     .action = 所有 broker 都运行 kaas 0.3.63 或更高版本之后，把该文件改为新名称。
 step-restart-coordinator =
     .action = 重启该组的协调器，它会缓存 Offset。
-    .note = 这一行会保存 Offset，若有丢失则失败。
+    .note = guard 会保存 Offset，若有丢失则失败。
 step-create-block =
     .action = 确认卷上同样缺少 { $path }。
     .note = 如果卷上有该文件，说明快照不完整，无需修复。
@@ -653,7 +653,7 @@ step-next-block =
     .note = 它必须是 1000 的倍数，且远大于 { $broker } 分配过的任何编号，包括分配给幂等生产者的编号。
 step-restart-broker =
     .action = 重启 { $broker }，它只在启动时读取 nextBlock。
-    .note = 这一行会保存 Offset，若有丢失则失败。
+    .note = guard 会保存 Offset，若有丢失则失败。
 step-confirm-directory = 确认 { $path } 是目录。
 step-rename-directory =
     .warning = 在该组再次提交之前，不要重启协调器。
@@ -730,18 +730,13 @@ step-old-producer = 如果问题仍在，请确保没有旧的生产者实例在
 
 # The verdict on a volume.
 
-verdict-healthy = 健康：{ verdict-healthy-fact }
-verdict-healthy-fact = 没有错误或警告
+verdict-healthy = 健康：没有错误或警告
 verdict-healthy-if-alike = 没有错误或警告，前提是该 kaas 版本的行为与最新的模型相同
-verdict-degraded = 降级：{ verdict-degraded-fact }
-verdict-degraded-fact = 并非所有 broker 都存活，但没有错误或警告
-verdict-inactive-broker = 无法确定：{ verdict-inactive-broker-fact }
-verdict-inactive-broker-fact = 有 broker 最近没有提交，可能是其消费者组空闲，也可能已卡死
-verdict-unlisted-broker = 无法确定：{ verdict-unlisted-broker-fact }
-verdict-unlisted-broker-fact = 有 broker 不在列表中，可能正在重启，也可能已被移除
-verdict-rolling-out = 滚动更新尚未完成
+verdict-inactive-broker = 有 broker 最近没有提交，可能是其消费者组空闲，也可能已卡死
+verdict-unlisted-broker = 有 broker 不在列表中，可能正在重启，也可能已被移除
 verdict-incomplete = 没有错误或警告，但部分检查无法进行
-verdict-damaged = 快照不完整：{ $errors } 个错误、{ $warnings } 个警告，可能由快照本身造成
+verdict-damaged = 这些问题可能由损坏的快照造成。
+verdict-unknown = 输入不完整，部分检查无法进行
 verdict-worst = { $problem ->
     [no-broker] 没有存活的 broker{ $affected }
     [no-assignment] 缺少 assignment.json，重启后的 broker 无法服务任何组
@@ -811,27 +806,11 @@ verdict-affected = { $count ->
 }
 verdict-finding = { $rest }（{ $code }{ $place }）
 verdict-place = ，位于 { $place }
-verdict-pin = "{ $group }" 固定在{ $state ->
-    [dead] 已宕机
-   *[gone] 未列出
-}的 { $broker } 上。
-verdict-pins = 这些组固定在已宕机或未列出的 broker 上。
-verdict-unserved = 其消费者无法加入或提交。
 verdict-affected-groups = 这些组包括 { $items }。
-verdict-hold = 在解决 { $code } 之前，请暂缓任何变更。
-verdict-source = 诊断结果：{ $code }{ $place }。
 verdict-named = { $count ->
     [1] "{ $group }"
    *[other] "{ $group }" 和 "{ $other }"
 }
-verdict-with-counts = { $counts }。{ $rest }
-verdict-problems = { $errors } 个错误，{ $warnings } 个警告
-verdict-outage = { $state ->
-    [draining] 排空中
-    [dead] 已宕机
-   *[gone] 已不在列表中
-}：{ $items }。
-verdict-outage-advice = 如果不是重启或缩容所致，请找到该 Pod，再用 kubectl describe pod 检查。
 start-needs-producer-ids =
     .action = 在 { $broker } 启动或重启之前，请先修复 { $path }，否则它可能分配已在使用的生产者 id。
     .note = 请写入 {"{"}"nextBlock":N{"}"}，N 为 1000 的倍数，且远大于它分配过的所有编号。
@@ -895,7 +874,6 @@ explain-offsets-not-loaded = { $loadsOnUse ->
 plan-verdict-none = 没有消费者组更换协调器
 plan-verdict-unknown = 已知的消费者组都不更换协调器，但输入不完整
 plan-kill-pauses = 强制终止还会使该 broker 担任 leader 的分区暂停传递记录，所有组都受影响，直到这些分区有了新的 leader。
-plan-offsets-can-be-lost = Offset 可能丢失。{ explain-offsets-not-loaded }发布之前，请复制卷上的 __consumer_offsets 目录以保存 Offset，并停止不允许跳过或重复消费记录的消费者。
 plan-ends-elsewhere = { $count } 个消费者组最终位于另一个 broker。
 plan-missing-volume = 输入只有 assignment.json，没有 Offset 文件，因此未固定的消费者组和所有分区均未知。请使用完整的卷。
 plan-missing-files = 卷的快照不完整，可能缺少消费者组。请运行 kaas-orrery analyze 查看原因，并重新获取快照。
@@ -913,36 +891,26 @@ plan-assume-drain = 排空只是假设：kaas 44f5471 在通告排空之前就�
 plan-assume-removed = 被移除的 broker 立即离开 broker 列表。若 kaas 先将其列为 dead，未固定的消费者组会在下一次分配时再次迁移。
 plan-assume-settled = 消费者在下一步之前完成重新加入，且 broker 启动后即可连接。控制器停止后，由 id 最小的运行中 broker 接替。已宕机的 broker 保持宕机。
 plan-answer-go = 可以执行：{ $rest }
+plan-answer-unknown = 无法判断变更是否安全：{ $rest }
 plan-answer-accepted = { $rest }（已忽略的除外）
 plan-answer-proposal = 这是提案（{ $rules }），并非 kaas { $version }。{ $rest }
 plan-proposal-limit = 如需运行中集群的操作步骤，请去掉改动的规则后重新制定计划。
-plan-answer-exposed = 若消费者保持运行，{ verdict-groups }可能丢失 Offset：{ $items }
+plan-answer-exposed = 若消费者保持运行，{ verdict-groups }可能丢失 Offset
 plan-answer-all-exposed = 若消费者保持运行，全部 { $count } 个消费者组都可能丢失 Offset
-plan-answer-stopped = 可能丢失 Offset 的 { $count } 个组已有 75 秒没有提交
-plan-answer-unstored = 即使停止消费者，{ verdict-groups }也可能丢失未保存的提交：{ $items }
-plan-answer-hold = 暂缓{ $restart ->
-    [0] 变更
-   *[other] 重启
-}：集群尚未就绪
-plan-answer-condition = 暂缓：{ $rest }
+plan-answer-hold = 暂缓：{ $rest }
 plan-unfinished-rollout = Kubernetes 尚未完成 StatefulSet 的变更，随时可能重启 Pod。
 plan-do-resolve-hold =
     .action = 分析该快照，并按其结果中的步骤处理。
     .note = 然后用新的快照重新制定计划。
 plan-recovery-omits = 恢复时间不含 Pod 启动和 DNS；算上它们，一个组最长可能需要 25 秒。
 plan-answer-no-go = 不可执行：{ $rest }
-plan-answer-unknown = 无法判断{ $restart ->
-    [0] 变更
-   *[other] 重启
-}是否安全：{ $rest }
 plan-answer-moves = { $groups } 个消费者组中有 { $touched } 个更换协调器
-plan-answer-recovery = { plan-answer-moves }，约 { $seconds } 秒内恢复
 plan-answer-outage = 变更期间，{ $groups } 个消费者组中有 { $count } 个无法提交
 plan-answer-offsets = { verdict-groups }的文件损坏，{ $state ->
-    [refused] 会停滞
+    [refused] 将会停滞
    *[silent] 可能丢失 Offset
-}：{ $items }
-plan-answer-producer-ids = { $items } 可能分配正在使用的生产者 ID
+}
+plan-answer-producer-ids = 正在使用的生产者 ID 可能被再次分配
 plan-answer-only-broker = 唯一的 broker 无法在不停机的情况下重启
 plan-reason-only-broker = 在它恢复之前，任何客户端都无法生产、消费或提交。
 plan-reason-served = 每一步之后，每个消费者组都有协调器{ $count ->
@@ -951,7 +919,7 @@ plan-reason-served = 每一步之后，每个消费者组都有协调器{ $count
 }
 plan-reason-loss = { $loadsOnUse ->
     [no] 在任何成员加入之前到达新协调器的提交，会抹掉该组的其他 Offset。
-    [yes] 如果新协调器的缓存已过期，或旧协调器又写入一次，Offset 就会被回退或抹掉。与模拟运行不同，计划必须假定两者都会发生，因为快照不显示缓存，而正在停止的 broker 仍可能写入。
+    [yes] 如果新协调器的缓存已过期，或旧协调器又写入一次，Offset 就会被回退或抹掉。快照无法排除这两种情况。
    *[maybe] 在任何成员加入之前到达新协调器的提交，可能回退或抹掉该组的其他 Offset。
 }
 plan-reason-transactions = 协调器变更时，未结束的事务也可能丢失其 Offset。
@@ -960,17 +928,15 @@ plan-answer-separated = 迁移可能把消费者组与其事务 id 分开
 plan-reason-separated = 停止消费者不能防止这种情况。请在它们重新运行后分析一份新快照。
 plan-unseen-transactions = 迁移可能把消费者组与为它提交的事务 id 分开，kaas 随后就不再保存这些 Offset。在两次事务之间，快照不显示是哪些 id，因此请在应用重新运行后分析一份新快照。
 upgrade-warning = 如果这是从 kaas 0.3.7 升级，{ $items } 的 Offset 将不可见。请按快照分析中 upgrade-hides-offsets 的步骤操作。
-plan-reason-stopped = 仍在运行但没有新记录的消费者看起来也是如此，因此第 1 步依然适用。
-plan-reason-outage = “{ $action }”之后，它们没有运行中的协调器。
-plan-reason-offsets = { $state ->
-    [refused] 在文件修复之前，新协调器会拒绝它们的请求。
-   *[silent] 迁移之后，消费者将按 auto.offset.reset 开始消费。
+plan-reason-stopped = 这些组已有 75 秒没有提交。仍在运行但没有新记录的消费者看起来也是如此，因此仍须停止它们。
+plan-reason-further = 其中一些组只在 Pod 短暂离开 broker 列表时才迁移。
+plan-reason-outage = “{ $action }”之后，{ verdict-groups }没有运行中的协调器。
+tables-plan-reason-outage = “{ $action }”会使 { verdict-groups }的 Offset 分区离线或低于 min.insync.replicas。
+plan-reason-offsets = 新的协调器无法加载 { $items } 的 Offset。{ $state ->
+    [refused] 在文件修复之前，它会拒绝这些组的请求。
+   *[silent] 其消费者随后会从 auto.offset.reset 开始。
 }
 plan-unstored = { verdict-groups }的提交可能未被保存，即使停止消费者，迁移也可能丢失它们：{ $items }。
-plan-harm-outage = 在“{ $action }”这一步之后，{ $groups } 个消费者组中有 { $count } 个无法提交。
-plan-harm-damaged = 新的协调器无法加载 { verdict-groups }的文件：{ $items }。
-plan-harm-producer-ids = { $items } 可能分配已在使用的生产者 id。
-plan-other-problems = 快照中还有以下问题，它们不妨碍重启：{ $items }。分析该快照可查看处理步骤。
 overview-title = { $label }：{ verdict-groups }
 overview-notes = 无需处理的细节
 # The same headings, short enough to stand below the name of a group.
@@ -1025,16 +991,13 @@ overview-label = { $variant ->
 overview-not-committing = 没有提交
 step-three-voters = 增加控制器，直到仲裁有三个投票者。
 step-find-offsets = 分别分析每个快照，查明它为何缺少该消费者组的 offset。
-plan-harm-exposed = 除非停止消费者，否则 { verdict-groups }可能在迁移中丢失 Offset：{ $items }。
-plan-harm-exposed-further = { plan-harm-exposed }其中一些只在 Pod 短暂离开 broker 列表时才迁移。
 plan-heading-change = 修改计划
 plan-heading-repair = 修复损坏的文件
 plan-heading-replicas = 准备好副本
 plan-heading-check = 检查集群
 plan-heading-again = 重新制定计划
 plan-heading-run = 执行计划
-plan-reason-producer-ids = broker 启动时从 producer_ids 中的文件读取下一个 ID，而该文件缺失、损坏或数值过低。
-plan-reason-errors = 该卷有 { $count } 个计划未模拟的错误。
+plan-reason-producer-ids = { $items } 启动时从 producer_ids 中的文件读取下一个 ID，而该文件缺失、损坏或数值过低。
 plan-reason-times = 此快照没有修改时间，无法发现卡死的 broker。
 plan-cost-scope = 如果消费者保持运行
 plan-cost-touched = 更换协调器的消费者组
@@ -1061,7 +1024,7 @@ plan-do-find-broker =
 plan-do-check-brokers = 确认每个 broker 都能响应，或在 broker 上用 tar 重新获取快照。
 plan-do-stop-consumers =
     .action = 停止{ $whose }的消费者。
-    .note = 它们保持停止，直到最后一步。guard 会先等到它们有 75 秒没有提交，之后每个 broker 约需一分钟。
+    .note = guard 会等到它们有 75 秒没有提交。
 plan-do-stop-all =
     .action = 停止所有组的消费者。
     .note = 下一步可能使任何组重新加载其 Offset，因此 guard 会等到所有组都有 75 秒没有提交。
@@ -1079,7 +1042,7 @@ plan-do-check-certificate =
        *[maybe] 如果不符，请更新证书。如果该 broker 仍在使用旧证书，请重启它。
         [no] 如果不符，请更新证书，然后重启该 broker，因为它只加载一次证书。
     }
-plan-do-start-consumers = 如果没有检查失败，请重新启动消费者。
+plan-do-start-consumers = 如果没有步骤失败，请重新启动消费者。
 plan-repairs = 此次重启会修复该问题。
 plan-do-restart = { $count ->
     [1] 重启 broker { $brokers }。
@@ -1094,7 +1057,7 @@ plan-do-changes =
     .note = 它会保存 Offset 并等待集群恢复；若发现其他损害则失败。
 plan-do-scale =
     .action = 把 broker 数量调整为 { $count }。
-    .note = CHART 必须是已安装的版本，因为其他版本会替换所有 Pod。这一行会保存 Offset 并等待各 broker；若发现损害则失败。请同时在你的 values 文件中设置 broker.replicaCount，否则下次升级会撤销此变更。
+    .note = CHART 必须是已安装的版本，因为其他版本会替换所有 Pod。请同时在你的 values 文件中设置 broker.replicaCount，否则下次升级会撤销此变更。
 plan-do-whole-input = 补全输入中缺少的内容，再重新制定计划。
 plan-do-again = 修复之后，请创建新快照，并据此重新制定计划。
 plan-gate-exceeded = 计划的{ $metric }超过上限：{ $value }，上限为 { $limit }
@@ -1103,8 +1066,6 @@ plan-note-replaced = 若每个 Pod 短暂离开 broker 列表，预计迁移 { $
 plan-note-inactive = { $count } 个消费者组按不活跃计，但可能仍有消费者：kaas 不保存 Offset 未变的提交。
 plan-note-excluded = 所选的活跃组不含 { $count } 个可能有消费者的组。
 plan-note-partitions = { $count } 次重平衡的未消费时间未知，因为相应的消费者组没有可用于统计分区的 Offset。
-plan-note-frozen = 有 broker 可能已卡死，但计划仍按运行中计。请先检查该 broker。
-plan-note-no-commits = 有 broker 近期没有提交。计划假设它没有卡死。
 plan-note-files = 卷的快照不完整，可能缺少消费者组。请重新获取快照。
 plan-consumers-range = { $field ->
     [count] 消费者数
@@ -1146,3 +1107,4 @@ plan-order-best = 没有迁移更少的重启顺序（已尝试{ $which ->
     [all] 全部
    *[other] 其中
 } { $orders } 种）。
+worse-do-start-others = 如果没有步骤失败，请重新启动消费者，但 Offset 尚待恢复的组除外。

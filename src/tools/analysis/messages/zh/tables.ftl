@@ -4,10 +4,8 @@ tables-more-unread = 另有 { $count } 行无法读取。
 
 ## The verdict
 
-tables-healthy = 健康：没有错误或警告
 tables-lag-unknown = 没有错误或警告，但 { $items } 的积压未知
 tables-no-commits = { $items } 在部分有记录的分区中没有已提交的 Offset。对于自行保存 Offset 的应用，这是正常的。否则请确认它确实在提交：重启后它会从 auto.offset.reset 开始。
-tables-incomplete = 未发现问题，但部分检查需要更多表格
 tables-summary-groups = Apache Kafka，{ $count ->
     [0] 输入中没有消费者组
    *[other] { $count } 个消费者组
@@ -16,11 +14,6 @@ tables-summary-topic = { $count } 个 Offset 分区分布在 { $brokers } 个 br
 tables-min-isr = min.insync.replicas={ $minimum }
 tables-min-isr-unknown = min.insync.replicas 未知
 tables-summary-brokers = kcat -L 列出了 { $count } 个 broker，但没有 __consumer_offsets
-tables-damaged = 不完整：{ tables-damaged-fact }
-tables-damaged-fact = 部分行无法读取
-tables-failed = 不完整：{ tables-failed-fact }
-tables-failed-fact = 有命令失败或被中断
-tables-from-incomplete = { $headline }；且输入不完整
 tables-lagging = 消费者组 "{ $group }"{ $unknown ->
     [0] 积压
    *[other] 至少积压
@@ -28,9 +21,9 @@ tables-lagging = 消费者组 "{ $group }"{ $unknown ->
 tables-no-trend =
     .action = 一分钟后再次查看这些组。
     .note = 单张表格看不出积压是在增长还是在减少，请在页面中或用 kaas-orrery diff 比较两次结果。
-tables-repeated = 输入多次描述了 "{ $group }"，其积压从 { $before } 变为 { $after }。
-tables-stalled = 消费者组 "{ $group }" 已停滞：{ $duration }内没有任何提交
-tables-stalled-advice = 诊断其消费者的日志。在页面中打开，或使用 kaas-orrery diagnose。
+tables-repeated = "{ $group }" 的积压从 { $before } 变为 { $after }。
+tables-stalled = 消费者组 "{ $group }" 已停滞
+tables-stalled-reason = "{ $group }" 在 { $duration }内没有任何提交。
 finding-under-replicated = { $items } 的 { $count } 个分区有副本未同步，位于 { $hosts } 个 broker（{ $brokers }）。
 finding-under-replicated-advice = { step-sync-replicas }
 finding-partition-offline = { $count } 个分区没有 leader，无法读写：{ $items }。副本位于 { $hosts } 个 broker（{ $brokers }）。
@@ -242,11 +235,9 @@ tables-diff-headline = { $total ->
 }
 tables-diff-reversed = 第二份表格早于第一份，或其主题被重新创建过。请交换两份快照
 tables-diff-no-offsets = 没有可比较的积压：每个消费者组都被忽略，或在其中一份表格中没有 Offset
-tables-diff-interval = 两份表格相隔 { $time }。
 tables-diff-no-interval = 表格中没有时间，因此未估算剩余时间，两次提交之间到达的记录也可能被当作消费缓慢。请在每条命令前运行 date，或指定 --interval（库：intervalMs）。
 tables-diff-same = 没有任何 Offset 发生变化。请确认两份输入不是同一份输出。
 tables-diff-commits = 表格显示的是提交而不是处理：提交间隔长于两份表格间隔的消费者看起来也像停滞。
-tables-diff-coordinators = { $total } 个消费者组中有 { $count } 个更换了协调器。
 tables-moved-leader = 其 Offset 分区更换了 leader。
 tables-moved-offline = 其 Offset 分区已离线。
 tables-trend-unknown = 没有分区在两份表格中都有已提交的 Offset。
@@ -274,29 +265,20 @@ tables-trend-former-topics = { $trend }有 { $count } 个分区因其主题没�
 gate-invalid = { $value } 不是有效条件；应为 error、warning、info、none 或 "lag>N"
 gate-lag-in-volume = kaas 卷中没有日志末端 Offset，因此看不出积压。"lag>N" 需要 kafka-consumer-groups --describe 的输出。
 gate-not-checked = --fail-on { $severity } 无法通过，因为部分检查未能运行。
-gate-not-healthy = --require-healthy：{ $verdict }
+gate-not-healthy = --require-healthy 无法通过，因为输入不能证明集群健康。
 gate-damaged = 部分输入被截断或无法读取。
 gate-lag = --fail-on "lag>{ $limit }"：{ $count } 个消费者组（{ $items }）积压最多达 { $lag } 条记录。
 gate-lag-unknown = --fail-on "lag>{ $limit }" 无法通过，因为以下消费者组的积压不完全已知：{ $items }。表格缺少部分行，或有记录的分区没有有效的已提交 Offset。
 gate-no-lag = --fail-on "lag>{ $limit }" 无法通过，因为有命令失败或没有任何消费者组的描述。请补充 kafka-consumer-groups --describe 的输出。
-gate-cause-lag = { $count } 个消费者组（{ $items }）的积压最多达 { $lag } 条，超过上限 { $limit }
+gate-cause-lag = 积压超过 { $limit } 条记录的上限
 gate-cause-lag-passed = 表格中没有消费者组的积压超过 { $limit } 条
 gate-cause-findings-passed = { $severity ->
     [none] 任何严重程度的问题都不会使此检查失败
     [error] 没有错误
    *[other] 没有错误或警告
 }
-gate-cause-notes = 报告中有 { $count } 条提示，而 --fail-on info 遇到任何提示都会失败
-gate-cause-unknown = 输入不足以完成所有检查
-gate-notes-hint = 健康的集群也有提示；请改用 --fail-on warning 或 --require-healthy。
-gate-health-hint = --fail-on 只检查发现的问题。如需确认所有 broker 存活且所有检查通过，请加上 --require-healthy。
+gate-cause-notes = --fail-on info 遇到任何提示都会失败，而健康的集群也有提示
 gate-trend-invalid = { $value } 不是有效的条件；应为 worse、lost、reset、stalled、slow、no-restart 或 none
-gate-trend = --fail-on { $trend }：{ $items } 的{ $trend ->
-    [lost] 部分已提交 Offset 已丢失
-    [reset] 部分已提交 Offset 发生回退
-    [slow] 积压没有减少
-   *[stalled] 积压无人消费
-}。
 gate-trend-unknown = --fail-on 无法通过，因为 { $items } 的进度不完全可知：缺少或新增了行、Offset 发生回退，或有记录的分区没有有效的已提交 Offset。
 gate-trend-lone = --fail-on 无法通过，因为只有一份表格描述了 { $items }。
 gate-trend-described = 只判断表格中描述了 Offset 的消费者组。
@@ -318,33 +300,26 @@ offsets-diff-reset = { $groups ->
 offsets-diff-kept = { $count ->
     [0] 没有可比较的已提交 Offset
    *[other] { $count } 个已提交的 Offset 均未丢失或回退
-}{ $unknown ->
-    [0] {""}
-   *[other] ；另有 { $unknown } 个消费者组的 Offset 未知
 }
 offsets-diff-reversed = 第二个卷早于第一个，因此未比较 Offset
 offsets-diff-not-compared = 无法比较 { $items } 的 Offset，因为某份快照缺少它们或无法读取。
-offsets-diff-lost-advice-kaas = { diff-reason-lost }除非该组或主题是有意删除的，请保留第一份快照，并按 kaas-orrery diff --restore 给出的步骤操作。该快照之后的记录会被重新读取。
-offsets-diff-reset-advice = Offset 回退的组会再次读取这些记录，除非其主题被重新创建过。
 
 diff-answer-moved = { $moved ->
     [0] 没有消费者组更换协调器
    *[other] { $groups } 个消费者组中有 { $moved } 个更换了协调器
 }
-diff-answer-common = 两侧共有的 { $groups } 个消费者组中有 { $moved } 个更换了协调器
-diff-answer-partial = 比较不完整：{ $groups } 个已知的消费者组中有 { $moved } 个更换了协调器
-diff-answer-none-known = 比较不完整：没有已知的消费者组
-diff-answer-none-common = 两侧没有相同的消费者组
+diff-answer-partial = 比较不完整：{ $groups ->
+    [0] 没有已知的消费者组
+   *[other] { $groups } 个已知的消费者组中有 { $moved } 个更换了协调器
+}
 diff-offsets-only = 有快照只包含 Offset 文件，因此未比较 broker 和协调器。
-diff-answer-unserved = { $count } 个消费者组没有运行中的协调器
-diff-reason-lost = 如果协调器报告没有 Offset，消费者会从 auto.offset.reset 开始，跳过或重复消费记录。
+diff-reason-lost = 没有 Offset 时，{ $items } 可能从 auto.offset.reset 开始，跳过或重复消费记录。
+diff-reason-reset = { $items } 会再次读取这些记录，除非主题被重新创建过。
 diff-reason-moved = 在两份快照之间，"{ $group }" 从 { $from } 迁移到了 { $to }{ $count ->
     [0] {""}
    *[other] ，其中另有 { $count } 个组也发生了迁移
 }。在 kaas 中，迁移可能回退或抹掉 Offset。
-diff-reason-reversed = 协调器的变化按相反的方向显示。
 diff-of-group = "{ $group }"：{ $rest }
-diff-share = { $count } / { $total }
 diff-gap = { $which ->
     [before] 之前
     [after] 之后
@@ -353,6 +328,7 @@ diff-gap = { $which ->
 diff-do-swap = 交换两份快照，把较旧的放在前面。
 diff-do-write = 把较早的 Offset 写入文件，并生成提交它们的脚本。
 diff-do-stop = 停止 { $whose } 的消费者。
+diff-do-stop-unnamed = 停止该组的消费者。
 diff-heading-restore = 恢复{ $count ->
     [1] {" "}"{ $group }"{" "}
    *[other] {" "}{ $count } 个消费者组
@@ -366,15 +342,7 @@ diff-unless-read = 如果消费者已经读取了丢失之后写入的所有记�
 diff-do-truncated =
     .action = 只把被截断的分区重置到开头：{ $items }。
     .note = 其中仍保留的所有记录都会被重新读取。
-harm-offsets-lost = "{ $group }" 在 { $count ->
-    [1] { $items } 上没有 Offset。它原为 { $high }。
-   *[other] { $count } 个分区上没有 Offset：{ $items }。
-}
-harm-offsets-reset = "{ $group }" 在 { $count ->
-    [1] { $items } 上的 Offset 回退了，从 { $high } 退到 { $low }
-   *[other] { $count } 个分区上的 Offset 回退了：{ $items }
-}。
-harm-offsets-idle = 该组在此步骤之前就没有成员，因此其 Offset 可能已过期。
+harm-offsets-idle = { $items } 在此步骤之前就没有成员，因此其 Offset 可能已过期。
 diff-do-recreated =
     .action = 把每个重建的主题重置到开头，因为旧的 Offset 已不适用：{ $items }。
     .note = 从中读取过的所有记录都会被重复处理。
@@ -390,7 +358,7 @@ diff-heading-restore-unnamed = 恢复 Offset
 diff-steps-redacted = 需要真实名称的步骤已被省略。修复集群之前，请在不脱敏的情况下重新比较这些快照。
 diff-do-start =
     .action = Offset 恢复成功后再启动消费者。
-    .note = 它们会从这些 Offset 起重复处理所有记录。继续发布之前，请用新的快照重新制定计划，并按其步骤执行。
+    .note = 它们会从这些 Offset 起重复处理所有记录。继续发布之前，请用新的快照重新制定计划。
 diff-left-unknown = 该快照中没有 Offset 的分区可能仍有记录未被读取：{ $items }。
 diff-left-deleted = 已删除主题的 Offset 无法恢复：{ $items }。
 diff-left-unnamed = 以下 Offset 没有恢复文件，因为其文件可能属于两个组中的任何一个：{ $items }。较新版本的 kaas 会在文件名中对 / 和 % 编码。请提供 kaas 的版本，或与固定了该组的快照比较。
@@ -405,11 +373,11 @@ diff-do-restore =
     [1] 该组
    *[other] 这 { $count } 个组
 }的全部 Offset 恢复为较早的值，包括看似完好的。
-    .note = 这些 Offset 也可能曾经丢失，并在跳过记录后被重新提交。脚本会等到该组变为 Empty。
+    .note = 之后的提交可能掩盖丢失。脚本会等到该组变为 Empty。
 diff-do-edit = 如果主题被重建过，请先把 CSV 文件中该主题的 Offset 改为 0。
 diff-do-check =
     .action = 在新快照中检查 Offset 文件。
-    .note = kaas 可能对未存储的提交报告成功，例如提交与其过期缓存相同时。
+    .note = kaas 可能确认提交却不存储它。
 diff-gate-passed = --fail-on { $conditions } 未发现问题
 diff-gate-unknown = 输入缺少 --fail-on { $conditions } 所需的信息
 diff-gate-failed = { $items } 的{ $trend ->
@@ -471,8 +439,7 @@ tables-plan-start = 重启的 broker 在下一步之前完成同步并收回其�
 tables-plan-add = 在 Offset 分区重新分配给新 broker 之前，它不协调任何组。
 tables-plan-remove = 被移除 broker 的副本不会重新分配。
 tables-plan-scope = 迁移和时间假定控制器仲裁保持可用，且未开启 unclean leader 选举。不包括没有副本的 broker 和加载 Offset 的时间。
-tables-plan-reason-outage = “{ $action }”会使它们的 Offset 分区离线或低于 min.insync.replicas。
-tables-plan-reason-unwritable = 这些分区上的消费者组无法提交或完成重平衡。
+tables-plan-reason-unwritable = { $count } 个 Offset 分区上的消费者组无法提交或完成重平衡。
 tables-plan-do-replicas = 重新分配会失败的分区，使其副本数多于 min.insync.replicas。
 tables-plan-do-unless = 如果客户端不能容忍中断，请重新分配这些主题，使副本数多于 min.insync.replicas。
 tables-plan-do-move = 趁其余 broker 仍在运行，把所有副本重新分配到保留的 broker。
@@ -482,7 +449,7 @@ tables-plan-loss = { tables-topics }将失去某个分区的最后一个副本�
 tables-plan-veto = { tables-topics }将有分区离线或拒绝写入：{ $items }
 tables-plan-condition = { tables-topics }副本过少，按任何顺序重启都会中断：{ $items }
 tables-plan-stranded = 仍有 { $count } 个副本位于将被移除的 broker 上
-tables-plan-reason-stranded = Kafka 不会补齐这些副本，相应分区将一直副本不足，下一次重启可能使写入中断。
+tables-plan-reason-stranded = Kafka 不会替换已移除 broker 上的副本。其分区会一直副本不足，下一次重启可能导致无法写入。
 tables-plan-readers = 受影响的有生产者和以下消费者组：{ $items }。
 tables-plan-no-readers = 生产者会受影响。输入中没有读取它们的消费者组。
 tables-plan-partitions = 在“{ $action }”之后，{ $count ->
@@ -523,7 +490,7 @@ tables-plan-cause = { $cause ->
    *[too-few-replicas] 有分区的副本太少，一个也不能缺。
 }
 tables-plan-do-guard = 每一行都会等待所有主题的副本同步；若 Offset 丢失或有组停滞则失败。
-tables-plan-do-elect = 每次重启之后，首选 leader 选举会把分区交还给该 broker。它同样受 guard 保护，因为客户端此时才会使用该 broker。
+tables-plan-do-elect = 每次重启之后，首选 leader 选举会把分区交还给该 broker。
 tables-plan-do-leader-last = 当前的活动控制器排在最后，这样控制器只需选举一次 leader。
 
 ## Exemptions
@@ -562,11 +529,10 @@ worse-passed = { $ignored ->
 }
 worse-follower = Broker { $broker } 正在等待首选 leader 选举。
 volumes-unrelated = 请确认这两份快照不是来自两个集群，因为它们没有任何共同的消费者组或主题。
-worse-between = 两份快照之间：{ $rest }
 worse-unknown = 两份快照无法说明是否有情况变差
 worse-maybe-skipped = 可能有记录被跳过
 worse-maybe-lost = Offset 可能已丢失
-worse-known = 第一份快照中已有：{ $items }。
+worse-known = 集群原本就有这些问题：{ $items }。
 worse-offsets = 组 "{ $group }" 在 { $topic } 中有 { $count } 个已提交的 Offset { $code ->
     [offset-lost] 丢失
    *[offset-reset] 回退
@@ -609,7 +575,7 @@ worse-do-start =
     .warning = 不要停止其他 broker。
     .action = 启动 broker { $items }（{ $count } 个），除非已在运行。
     .note = 如果运行中的 broker 一直不同步，请在其日志中查找拉取错误。此命令只用于检查：请等到它不再输出任何分区。
-worse-do-others = 然后以同样的方式修复这一类的其他问题，并比较一份新快照。
+worse-do-others = 然后以同样的方式修复同类的其他问题。
 worse-do-other-brokers = 然后对 broker { $items } 逐个执行同样的操作。
 worse-do-elect =
     .action = 对所有主题发起首选 leader 选举。
@@ -624,19 +590,6 @@ worse-do-consumers =
     .action = 在消费者的日志中查找原因。
     .note = 确认它们正在运行且每分钟至少提交一次。
 worse-stopped = 组 "{ $group }" 不再跟得上主题 { $topic }
-worse-several = { $count } { $code ->
-    [consumption-stopped] 个消费者组不再跟得上
-    [broker-stopped-committing] 个 broker 可能已卡死
-    [restarted-again] 个 broker 反复停止
-    [setting-changed] 项 broker 设置已更改
-    [producer-ids-reset] 个 broker 可能重复分配生产者 ID
-    [log-truncated] 个主题丢失了记录
-    [partition-offline] 个主题有分区离线
-    [groups-stopped-committing] 个 broker 不再保存提交
-    [replicas-reduced] 个主题的副本比之前少
-    [transaction-state-lost] 个事务 ID 丢失了状态
-   *[other] 个 broker 尚未恢复
-}（{ $items }）
 worse-no-owner = "{ $group }" 已没有成员持有 { $topic } 的分区。{ $after ->
     [0] 没有已提交 Offset 的分区中有记录在等待。
    *[other] 其积压从 { $before } 变为 { $after }。
@@ -701,6 +654,7 @@ worse-jumped-idle = { $items } 提交了全部积压，但没有快照显示其�
 worse-controller-unstable = 控制器已更换 { $count } 次，超出了重启所能解释的次数。
 worse-changed = 变化：{ $rest }
 worse-more-changes = 其他变化：{ $items }。
+worse-more-doubts = 其他无法确定的还有：{ $items }。
 worse-routine = 日常变化：{ $rest }。
 worse-routine-pair = { $first }，{ $rest }
 worse-routine-kind = { $which ->
@@ -961,8 +915,7 @@ worse-not-earlier = 更早的快照必须来自同一集群并早于另外两份
 worse-same-files = 两份快照的文件完全相同：没有 broker 写入任何内容，或者它们是同一份快照。
 worse-same-time = 两份表格的时间相同。请确认它们不是同一份输出。
 worse-too-close = "{ $group }" 在 { $items } 中没有提交，但它可能每分钟才提交一次。间隔 { $time }的两份快照才能说明它是否已停止。
-worse-no-times = "{ $group }" 在 { $topic } 中的积压从 { $before } 变为 { $after }，而表格没有可供判断的时间。
-worse-no-interval = { worse-no-times }请指定 --interval（库：intervalMs）。
+worse-no-interval = "{ $group }" 在 { $topic } 中的积压从 { $before } 变为 { $after }，而表格没有可供判断的时间。请指定两者的间隔（--interval；库：intervalMs）。
 worse-short-interval = 两份表格只相隔 { $time }。其间停止的组要 75 秒后才看得出来。
 worse-not-compared = "{ $group }" 可能丢失了 Offset：某份快照中没有或只有一部分，或者无法读取。
 worse-needs-topic = 只有 kafka-topics --describe --topic __consumer_offsets 能说明其 broker 是否已恢复。有一份快照缺少该输出。
@@ -974,12 +927,8 @@ worse-do-compare =
     .note = 在此之前，可能还有 Offset 丢失。
 worse-no-restart = 快照没有显示任何重启：没有 Pod 被替换，也没有节点失去 leader 身份。
 worse-do-later = 等待 90 秒，再把新快照与第一份快照比较。
-worse-do-interval = 输入两份快照相隔的时间。
 worse-idle = 没有检查：是否有 broker 已卡死。没有组在提交，而缺少 kaas-orrery copy 记录的时间时，空闲集群看起来完全相同。
-worse-no-now = 未指定{ $asks ->
-    [0] {" "}--now
-   *[other] 第二份快照的时间
-}，因此没有检查：是否所有 broker 都已停止写入。
+worse-no-now = 未指定第二份快照的时间（--now），因此没有检查：是否所有 broker 都已停止写入。
 
 copies-time = { $kind ->
     [written] 最后写入 { $time }

@@ -29,8 +29,10 @@ pub struct Facts {
     pub stopped_controllers: Vec<u32>,
     /// The kaas groups that can move, and so lose offsets.
     pub exposed: Vec<String>,
-    /// Those of them that may be committing.
-    pub committing: Vec<String>,
+    /// The groups that must not run: those, and all that the steps or `guard` take for exposed.
+    pub at_risk: Vec<String>,
+    /// Whether one of them may be committing.
+    pub is_any_running: bool,
     /// How they can lose them.
     pub risk: Option<Message>,
     /// The transactional ids that can end up on another broker than one of their groups, each with that group.

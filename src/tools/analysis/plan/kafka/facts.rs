@@ -11,12 +11,12 @@ use super::availability::FailureSeverity;
 use super::steps::Step;
 use super::{Action, KafkaPlanner, Prediction};
 use crate::evidence::lacking_tables::unread_parts;
+use crate::evidence::unchecked::Unchecked;
 use crate::keys;
 use crate::plan::facts::{Facts, Lack, Partitions, System, about_moves, ends_elsewhere};
 use crate::plan::gate::Check;
 use crate::plan::{Limit, Metric, PlanOptions};
 use crate::redact::{HIDDEN, hide_names};
-use crate::verdict::Unchecked;
 
 impl KafkaPlanner<'_> {
     pub(super) fn facts(
@@ -88,7 +88,8 @@ impl KafkaPlanner<'_> {
             has_controller: self.steps.iter().any(|step| step.has_controller),
             stopped_controllers: self.stopped_controllers(),
             exposed: Vec::new(),
-            committing: Vec::new(),
+            at_risk: Vec::new(),
+            is_any_running: false,
             risk: None,
             separated: Default::default(),
             step_kinds: self.steps.iter().map(Step::kind).collect(),

@@ -1,21 +1,21 @@
 //! Plans broker changes in Apache Kafka, from the replicas and ISRs in its admin tables.
 
 mod acceptance;
-mod assessment;
 mod availability;
 mod facts;
 mod failover;
+mod foreseen;
 mod leadership;
 mod quorum;
 mod steps;
 
+use orrery_model::sim::Uninterrupted;
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use orrery_input::copy::Extras;
 use orrery_input::tables::{Tables, UNNAMED_GROUP};
-use orrery_measure::answer::Answer;
 use orrery_measure::arguments::ArgumentError;
 use orrery_measure::plan::impact::Impact;
 use orrery_measure::plan::{Active, Load, Plan, PlanStep};
@@ -27,7 +27,7 @@ use orrery_model::base::messages::Message;
 use orrery_model::kaas::movement::{Handover, Move};
 use orrery_model::kafka::rules;
 use orrery_model::protocol::rules::RuleId;
-use orrery_model::sim::{Progress, Reporting, complete};
+use orrery_model::sim::{Progress, complete};
 
 use self::availability::{Cause, FailureSeverity};
 use self::failover::Estimates;
@@ -36,7 +36,7 @@ use self::quorum::QuorumLoss;
 use self::steps::Step;
 use super::changes::changes_for_brokers;
 use super::decision::{has_only_restarts, has_restart};
-use super::{AnsweredRollout, Forecast, PlanOptions, Rollout};
+use super::{AnsweredRollout, PlanOptions, Rollout};
 use crate::detectors::kafka::{Input, controllers, replication};
 use crate::evidence::controllers::Controllers;
 use crate::evidence::replicas::{Replicas, readers};
@@ -158,17 +158,20 @@ impl<'t> KafkaPlanner<'t> {
     /// # Errors
     /// Consumers with these settings do not recover from a failover.
     pub fn rollout(&self, options: &PlanOptions, redact: bool) -> Result<Rollout, ModelError> {
-        Ok(self.answered_rollout(options, redact, &|| ())?.rollout)
+        Ok(complete(self.answered(options, redact, &Uninterrupted))?.rollout)
     }
 
-    /// Like [`Self::rollout`], with the answer.
-    pub fn answered_rollout(
+    /// Like [`Self::rollout`], with the answer. It can be suspended or cancelled at each step.
+    ///
+    /// # Errors
+    /// Also those of `progress`.
+    pub async fn answered<P: Progress>(
         &self,
         options: &PlanOptions,
         redact: bool,
-        on_step: &dyn Fn(),
-    ) -> Result<AnsweredRollout, ModelError> {
-        let mut prediction = complete(self.simulate(options, &Reporting(on_step)))?;
+        progress: &P,
+    ) -> Result<AnsweredRollout, P::Error> {
+        let mut prediction = self.simulate(options, progress).await?;
         let facts = self.facts(&prediction, options, redact);
         let mut problems = Cow::Borrowed(&self.problems);
         if redact {
@@ -190,36 +193,13 @@ impl<'t> KafkaPlanner<'t> {
             }
         }
         let mut judged = self.judge(&prediction, &facts, &problems);
-        judged.culprits = if redact { Vec::new() } else { self.acceptable(judged.culprits) };
+        let culprits = &mut judged.situation.culprits;
+        *culprits = if redact { Vec::new() } else { self.acceptable(std::mem::take(culprits)) };
         let rollout = Rollout::of(prediction.plan, &options.consumers);
         Ok(AnsweredRollout {
             unavailable: prediction.unavailable,
             ..AnsweredRollout::new(rollout, &facts, judged)
         })
-    }
-
-    /// Like [`Self::rollout`], and can be suspended or cancelled at each step.
-    ///
-    /// # Errors
-    /// Also those of `progress`.
-    pub async fn forecast<P: Progress>(
-        &self,
-        options: &PlanOptions,
-        progress: &P,
-    ) -> Result<Forecast, P::Error> {
-        Ok(self.answered(options, progress).await?.0)
-    }
-
-    /// Like [`Self::forecast`], with the answer.
-    pub async fn answered<P: Progress>(
-        &self,
-        options: &PlanOptions,
-        progress: &P,
-    ) -> Result<(Forecast, Answer), P::Error> {
-        let prediction = self.simulate(options, progress).await?;
-        let facts = self.facts(&prediction, options, false);
-        let judged = self.judge(&prediction, &facts, &self.problems);
-        Ok((judged.forecast(prediction.plan, &facts), judged.answer))
     }
 
     async fn simulate<P: Progress>(

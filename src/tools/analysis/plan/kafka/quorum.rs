@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use orrery_measure::answer::{System, sentence};
+use orrery_measure::answer::System;
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Message;
@@ -76,14 +76,12 @@ impl QuorumLoss {
             .with("total", u32_of(self.after.voters.len()))
             .with("needed", u32_of(self.after.majority()));
         match self.is_veto() {
-            true => Problem::of(registry::QUORUM_LOST, Standing::Foreseen, fact.clone())
-                .concluding((keys::TABLES_PLAN_QUORUM_LOST.into(), fact))
+            true => Problem::of(registry::QUORUM_LOST, Standing::Foreseen, fact)
+                .headed(keys::TABLES_PLAN_QUORUM_LOST)
                 .about([]),
             false => Problem::of(registry::TOO_FEW_CONTROLLERS, Standing::Risked, fact)
-                .concluding((
-                    keys::TABLES_PLAN_QUORUM_CONDITION.into(),
-                    keys::TABLES_PLAN_QUORUM_CONDITION_REASON.into(),
-                ))
+                .headed(keys::TABLES_PLAN_QUORUM_CONDITION)
+                .followed_by(Some(keys::TABLES_PLAN_QUORUM_CONDITION_REASON.into()))
                 .detailed(Detail::OfStep),
         }
     }
@@ -121,8 +119,7 @@ impl VotersLeft {
             .with("total", u32_of(total))
             .with("needed", u32_of(self.before.majority()))
             .with("spare", u32_of((total - self.ids.len()).saturating_sub(self.before.majority())));
-        Problem::of(registry::VOTERS_LEFT, Standing::Risked, sentence(conclusion.clone()))
-            .concluding((conclusion, reason))
+        Problem::of(registry::VOTERS_LEFT, Standing::Risked, reason).headed_by(conclusion)
     }
 
     pub fn remedy(&self) -> Remedy<'static> {

@@ -129,7 +129,12 @@ fn a_plan_agrees_with_a_count_of_replicas_in_every_step() {
         let options = PlanOptions::default();
         let planner =
             KafkaPlanner::of_copy(&tables, &extras, &json::parse(&changes).unwrap(), ignore);
-        let planned = planner.unwrap().answered_rollout(&options, false, &|| ()).unwrap();
+        let planned = orrery_model::sim::complete(planner.unwrap().answered(
+            &options,
+            false,
+            &orrery_model::sim::Uninterrupted,
+        ))
+        .unwrap();
         assert_eq!(planned.unavailable.len(), steps.len(), "{text}{changes}");
 
         let is_lagging = partitions.iter().any(|one| one.complete.len() < one.replicas.len());

@@ -1,7 +1,7 @@
 //! A table as people save it gives the clean result or names the row, and never passes in silence.
 
+use orrery_analysis::assessment::Conditions;
 use orrery_analysis::tables::analyze;
-use orrery_analysis::verdict::Conditions;
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
 

@@ -4,8 +4,8 @@
 
 use std::collections::BTreeMap;
 
+use orrery_analysis::assessment::Conditions;
 use orrery_analysis::tables::analyze;
-use orrery_analysis::verdict::Conditions;
 use orrery_input::tables::{Tables, is_table};
 use orrery_input::volume::File;
 use orrery_testing::Tally;
@@ -280,9 +280,10 @@ fn an_id_keeps_its_own_no_break_space() {
 }
 
 #[test]
-fn the_headline_names_an_interruption() {
-    let report = analyze(&read(&fixture("damaged/killed-tool.txt")));
-    assert_eq!(report.verdict.headline.text(), "Incomplete: a command failed or was interrupted");
+fn an_interruption_leaves_the_report_incomplete_and_has_its_place() {
+    let verdict = analyze(&read(&fixture("damaged/killed-tool.txt"))).verdict;
+    assert_eq!(verdict.status, orrery_analysis::assessment::Status::Incomplete);
+    assert!(verdict.unchecked[0].text().contains("line 5"));
 }
 
 #[test]

@@ -1,9 +1,9 @@
 //! Lag in one table and in two, and the conditions of `analyze`.
 
+use orrery_analysis::assessment::Conditions;
 use orrery_analysis::difference::{Compared, ComparedTables, GroupTrend, Request};
 use orrery_analysis::evidence::{Evidence, Snapshot};
 use orrery_analysis::tables::{Trend, analyze};
-use orrery_analysis::verdict::Conditions;
 use orrery_analysis::volume::Severity;
 use orrery_analysis::volume::report::Status;
 use orrery_input::tables::Tables;
@@ -81,7 +81,14 @@ fn a_lagging_cluster_is_healthy_only_within_a_limit() {
     let tables = read(&text);
     let report = analyze(&tables);
     assert_eq!(report.verdict.status, Status::Inconclusive);
-    assert_eq!(report.verdict.headline.text(), "Group \"atlas\" has a lag of 3,000 records");
+    let situation =
+        orrery_analysis::tables::Analysis::new(&tables, &mut Default::default()).situation();
+    let worst = situation.worst().unwrap();
+    let subjects = worst.subjects();
+    assert_eq!(
+        (worst.code(), subjects[0].get(orrery_analysis::ignore::Field::Group)),
+        ("lag", Some("atlas"))
+    );
     for (fail_on, exit_code) in [("error", 2), ("lag>3000", 0), ("lag>2999", 1)] {
         let conditions = Conditions::parse(&[fail_on.to_owned()], true).unwrap();
         assert_eq!(

@@ -157,7 +157,7 @@ fn said((before, old): &(Read, Extras), after: &[File]) -> String {
         Err(error) => return error,
     };
     let inputs = Inputs { earlier: None, pair: [before, &after], extras: [old, &new] };
-    let (judgement, _, answer) = match guide::judge(&inputs, None, "worse", &[]) {
+    let (judgement, offsets, answer) = match guide::judge(&inputs, None, "worse", &[]) {
         Ok(result) => result,
         Err(error) => return error.text(),
     };
@@ -169,7 +169,12 @@ fn said((before, old): &(Read, Extras), after: &[File]) -> String {
     assert_eq!(said.is_empty(), guide::text(&answer).contains("nothing got worse"), "{said}");
     let facts = answer.harms.iter().flat_map(|harm| &harm.facts).filter(|_| !said.is_empty());
     let facts = String::from_iter(facts.map(|fact| fact.text() + " "));
-    said + &facts
+    // The table of an answer has the partitions and their offsets.
+    let rows = offsets.lost.iter().chain(&offsets.reset);
+    let rows = String::from_iter(
+        rows.map(|row| format!("{} {} {} {:?} ", row.topic, row.partition, row.before, row.after)),
+    );
+    said + &facts + &rows
 }
 
 fn files(name: &str) -> Vec<File> {

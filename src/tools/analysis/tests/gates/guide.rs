@@ -41,8 +41,11 @@ pub fn time(ms: u64) -> Option<WallTime> {
 
 /// What an answer prints without `--all`, apart from its steps.
 pub fn text(answer: &Answer) -> String {
-    let sentences = [&answer.conclusion].into_iter().chain(&answer.reason).chain(&answer.limits);
-    sentences.map(|sentence| sentence.text() + "\n").collect()
+    let harms = answer.harms.iter().flat_map(|harm| &harm.facts);
+    let sentences =
+        [&answer.conclusion].into_iter().chain(&answer.reason).chain(harms).chain(&answer.limits);
+    let codes = answer.harms.iter().map(|harm| harm.codes());
+    sentences.map(|sentence| sentence.text()).chain(codes).map(|line| line + "\n").collect()
 }
 
 /// Compares copies without manifests.

@@ -520,7 +520,10 @@ fn a_restart_waits_for_running_consumers_and_goes_on_once_they_have_stopped() {
 fn a_broker_that_keeps_crashing_fails_although_each_crash_makes_a_tool_fail() {
     let (outcome, _) = replay("crashes-between-whole-snapshots.tar.gz", &Options::default());
     let text = guide::text(&outcome.answer);
-    assert!(outcome.exit_code == 1 && text.contains("broker 1 keeps going down"), "{text}");
+    assert!(
+        outcome.exit_code == 1 && text.contains("restarted-again") && text.contains("Broker 1 "),
+        "{text}"
+    );
 }
 
 #[test]
@@ -528,6 +531,6 @@ fn groups_that_moved_to_a_crashed_broker_and_back_have_lost_no_offsets() {
     // Snapshot 19 omits the three groups whose preferred coordinator keeps crashing.
     let (outcome, _) = replay("steps/in-use-3-restart.tar.gz", &Options::default());
     let text = guide::text(&outcome.answer);
-    assert!(text.contains("broker 1 keeps going down"), "{text}");
+    assert!(text.contains("restarted-again") && text.contains("Broker 1 "), "{text}");
     assert!(restore(&outcome).is_empty(), "{text}");
 }

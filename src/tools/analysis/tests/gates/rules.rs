@@ -15,7 +15,7 @@ pub const NO_HARM_PASSES: &str = "no harm passes";
 pub const NO_HARM_STOPS: &str = "no harm stops";
 
 /// What the gate's messages call damage.
-const CAUSES: [&str; 4] = ["refused: ", "cut off", "reported an error", "is incomplete"];
+const CAUSES: [&str; 4] = ["refused: ", "cut off", "failed or was interrupted", "is incomplete"];
 
 #[derive(Clone, Copy, Debug, PartialEq, VariantArray)]
 enum Rule {

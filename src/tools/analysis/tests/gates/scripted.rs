@@ -375,8 +375,7 @@ fn a_metadata_log_that_stood_still_between_two_copies_is_no_pass() {
 
 #[test]
 fn a_broker_that_leaves_the_in_sync_replicas_twice_fails_the_step() {
-    for (again, exit_code, said) in
-        [(false, 0, "nothing got worse"), (true, 1, "broker 2 keeps going down")]
+    for (again, exit_code, said) in [(false, 0, "nothing got worse"), (true, 1, "restarted-again")]
     {
         check(600, exit_code, said, |at| {
             if at.after.is_some_and(|time| time < 10 || again && (25..45).contains(&time)) {
@@ -401,8 +400,8 @@ fn a_lower_retention_fails_only_as_a_default_of_the_brokers() {
     const TOPICS: [&str; 6] = ["t0", "t1", "t2", "t3", "t4", "__consumer_offsets"];
     for (changed, exit_code, said) in [
         (&TOPICS[..2], 0, "For 2 topics (t0, t1), retention.ms"),
-        (&TOPICS[..4], 1, "a setting has changed"),
-        (&TOPICS[4..], 1, "a setting has changed"),
+        (&TOPICS[..4], 1, "dangerous-setting"),
+        (&TOPICS[4..], 1, "dangerous-setting"),
     ] {
         check(600, exit_code, said, |at| {
             let is_after = at.after.is_some();
@@ -431,7 +430,7 @@ fn a_member_that_works_off_a_backlog_in_turns_is_no_outage() {
 fn records_that_are_deleted_unread_are_a_loss_unless_they_were_gone_before() {
     for (former_start, exit_code, said) in [
         (Some(0), 1, "\"app-0\" had not read 400 records of t0-0"),
-        (Some(200), 0, "Already in the first snapshot: records-deleted"),
+        (Some(200), 0, "records-deleted"),
         (Some(500), 0, "nothing got worse"),
         (None, 0, "whether a backlog was deleted"),
     ] {

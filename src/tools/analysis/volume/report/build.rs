@@ -1,10 +1,13 @@
 //! Builds the report from a finished scan.
 
+use crate::problem::Problem;
 use orrery_input::volume::Volume;
+use orrery_model::kaas::files::ASSIGNMENT;
 
 use super::sections::{broker_reports, totals, transaction_reports};
-use super::verdict::assess;
-use super::{LazyReport, Report, Verdict};
+use super::{LazyReport, Report};
+use crate::assessment::Assessment;
+use crate::detectors::kaas::rollback::WaitingUpgrade;
 use crate::detectors::kaas::scan::Analysis;
 use crate::ignore::Ignore;
 
@@ -19,10 +22,18 @@ impl Analysis {
         let brokers =
             view.map(|view| broker_reports(view, &self.extras, &self.counts, &transactions));
         let totals = totals(self.counts.totals, &transactions, &self.findings);
-        let assessment = assess(volume, &self.extras, view, &self.clock, &totals, &self.findings);
+        let assessment =
+            Assessment::of_volume(volume, &self.extras, view, &self.clock, &totals, &self.findings);
+        // The status depends only on the kinds.
+        let kinds = self
+            .findings
+            .by_kind(1)
+            .into_iter()
+            .map(|summary| Problem::new(summary.kind, ASSIGNMENT));
         LazyReport {
+            upgrade: WaitingUpgrade::of(&self.extras),
             report: Report {
-                verdict: Verdict::of(&assessment),
+                verdict: assessment.verdict(&Vec::from_iter(kinds)),
                 snapshot_time: self.clock.snapshot_time(),
                 transaction_slots: self.slots.is_known.then_some(self.slots.count.get()),
                 assignment_accepted: assignment.is_some(),

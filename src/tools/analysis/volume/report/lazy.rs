@@ -1,6 +1,5 @@
 //! A report whose long lists are built on demand.
 
-use std::cell::LazyCell;
 use std::ops::Range;
 use std::sync::Arc;
 
@@ -10,14 +9,22 @@ use orrery_model::kaas::ownership::View;
 
 use super::sections::group_report;
 use super::{Analysis, GroupReport, Options, Report};
+use crate::assessment::{Assessment, Conditions};
+use crate::compose::Situation;
 use crate::detectors::kaas::list::{FindingList, Source};
+use crate::detectors::kaas::rollback::WaitingUpgrade;
 use crate::evidence::clock::Clock;
 use crate::evidence::groups::GroupRef;
 use crate::ignore::Ignore;
-use crate::registry::Kind;
-use crate::remedy::name_moved_groups;
-use crate::verdict::{Assessment, Draft, Redact, SAMPLE_MAX, Sample};
-use crate::volume::{KindSummary, Problem, RecomputeForecast};
+use crate::redact::Redaction;
+use crate::registry::{self, Kind};
+use crate::volume::{KindSummary, Problem};
+use orrery_measure::answer::Answer;
+use orrery_model::base::cast::u32_of;
+use orrery_model::base::collect::Collect;
+
+/// An answer builds this many findings about pins of each kind. A volume can have millions.
+const PINS_SAMPLED: usize = 50;
 
 /// A report that builds groups and findings on demand, because together they need far more memory
 /// than the volume. Pass the analyzed volume to every method.
@@ -26,8 +33,8 @@ pub struct LazyReport {
     pub report: Report,
     /// The accepted assignment under the default rules.
     pub view: Option<Arc<View>>,
-    /// The facts of the verdict. Redacting the report leaves their names as they are.
     pub(crate) assessment: Assessment,
+    pub(super) upgrade: Option<WaitingUpgrade>,
     /// Sorted by group id.
     pub(crate) groups: Vec<GroupRef>,
     pub(crate) findings: FindingList,
@@ -65,24 +72,51 @@ impl LazyReport {
         }
     }
 
-    /// Drafts the answer. It shows names unless a `redaction` is given, even if the report is redacted.
+    /// The answer of `analyze` without conditions.
     #[must_use]
-    pub fn draft(&self, volume: &Volume, redaction: Option<&dyn Redact>) -> Draft<'_> {
-        let finding = |index| self.findings.get(self.source(volume), index);
-        let mut kinds = self.findings_by_kind(SAMPLE_MAX);
-        // Of the notes that cannot be the conclusion, a gate needs only one.
-        for summary in kinds.iter_mut().filter(|one| !one.kind.matters()) {
-            summary.indexes.truncate(1);
+    pub fn answer(&self, volume: &Volume) -> Answer {
+        self.situation(volume).compose()
+    }
+
+    /// What that answer is made from.
+    #[must_use]
+    pub fn situation(&self, volume: &Volume) -> Situation {
+        Conditions::default().of_volume(volume, self, None).situation
+    }
+
+    /// The problems that an answer needs, and the number of the other findings of each kind.
+    pub(crate) fn sample(
+        &self,
+        volume: &Volume,
+        redaction: Option<&Redaction>,
+    ) -> (Vec<Problem>, Vec<(&'static Kind, u32)>) {
+        let (mut problems, mut unbuilt) = (Vec::new(), Vec::new());
+        let built = self.findings.built.iter().map(|one| one.kind.id).into_set();
+        for mut summary in self.findings_by_kind(usize::MAX) {
+            // Of the notes that cannot be the conclusion, a gate needs only one.
+            if !summary.kind.matters() {
+                summary.indexes.truncate(1);
+            } else if !built.contains(&summary.kind.id) {
+                summary.indexes.truncate(PINS_SAMPLED);
+                unbuilt.push((summary.kind, summary.count - u32_of(summary.indexes.len())));
+            }
+            problems.extend(
+                summary
+                    .indexes
+                    .into_iter()
+                    .filter_map(|index| self.findings.get(self.source(volume), index)),
+            );
         }
-        let samples = Vec::from_iter(kinds.into_iter().map(|summary| Sample {
-            kind: summary.kind,
-            count: summary.count,
-            findings: summary.indexes.into_iter().filter_map(finding).collect(),
-        }));
-        let forecast = LazyCell::new(|| RecomputeForecast::of(volume, self).redacted(redaction));
-        Draft::new(&self.assessment, samples, redaction, |finding, steps| {
-            name_moved_groups(steps, || forecast.moved(finding.kind));
-        })
+        problems.extend_from_slice(&self.assessment.states);
+        for problem in &mut problems {
+            if let Some(upgrade) =
+                self.upgrade.as_ref().filter(|_| problem.kind == registry::BROKER_NOT_BACK)
+            {
+                problem.repair = Some(upgrade.steps(redaction.is_some()));
+            }
+            redaction.inspect(|redaction| redaction.finding(problem));
+        }
+        (problems, unbuilt)
     }
 
     /// Builds all problems: the findings, worst first, and then the states of brokers.

@@ -3,7 +3,6 @@
 mod build;
 mod lazy;
 mod sections;
-mod verdict;
 
 use std::num::NonZeroU32;
 
@@ -19,11 +18,9 @@ use crate::problem::Problem;
 
 pub use self::lazy::LazyReport;
 pub(crate) use self::sections::file_report;
+pub use crate::assessment::{Status, Verdict};
 pub use crate::detectors::kaas::scan::Analysis;
 pub use crate::evidence::{group_ids, view_of};
-pub use crate::verdict::ReportAnswer;
-pub use crate::verdict::Status;
-pub use crate::verdict::Verdict;
 
 /// Facts that a volume does not store. Each is inferred if it is not given.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -1,4 +1,3 @@
-column-cause = cause
 # shared
 column-group = group
 column-log-message = message
@@ -14,5 +13,5 @@ diagnose-evidence = { $count ->
    *[other] Evidence ({ $count } lines in all):
 }
 diagnose-member = Consumer: { $value }
-diagnose-others = More with the same causes (--all describes each)
+diagnose-others = Each further cause with its lines and steps
 diagnose-timeline = Timeline

@@ -1,12 +1,5 @@
 ## Verdicts
 
-headline-cause = Diagnosed: { $cause }
-headline-cause-in-group = Diagnosed in group { $group }: { $cause }
-headline-causes = { $count } diagnoses in { $groups ->
-    [one] 1 group
-   *[other] { $groups } groups
-}. Most important: { $cause }
-headline-possible = Possible cause: { $cause }
 headline-healthy = No known fault in this input
 headline-healthy-at = No known fault at { $time }
 headline-healthy-between = No known fault from { $from } to { $to }
@@ -138,10 +131,10 @@ step-longer-interval =
     [default] Use this value only if yours is the default { $limit } s: it
    *[other] This
 } is twice the longest measured gap, { $gap } s. A hung consumer then keeps its partitions longer.
-symptoms-in = Groups with symptoms: { $names }.
 groups-read = Groups in the input: { $names }.
 harm-unexplained = Unexplained symptom
-symptom-of-group = { $group }: { $symptom }
+symptoms-in = Groups with symptoms: { $names }.
+symptoms-below = The symptoms name no group.
 evidence-title = { $kind ->
     [poll] The poll timeout expires
     [session] The session times out
@@ -170,10 +163,6 @@ evidence-title = { $kind ->
    *[other] { $other }
 }
 evidence-suggests = Suggests: { $cause }
-limit-further-causes = This is the most important of { $count } diagnoses in { $groups ->
-    [one] 1 group
-   *[other] { $groups } groups
-}.
 limit-unknown-files = Nothing was recognized in { $names }.
 limit-more-consumers = The full report lists further consumers.
 limit-more = The full report has { $count } more notes of this kind.
@@ -335,7 +324,6 @@ offsets-removed = The broker deleted the empty group and expired offsets. This m
 offsets-lost = A partition had a committed offset and later had none.
 volume-frozen = On the volume, all groups of this group's coordinator stopped committing at the same time.
 volume-unserved = assignment.json gives the group no coordinator that is alive.
-volume-is-urgent = The volume has a problem that cannot wait: { $conclusion }.
 table-offline = The partition of __consumer_offsets has no leader.
 table-below-min-isr = The partition of __consumer_offsets has fewer in-sync replicas than min.insync.replicas.
 long-without-coordinator = It gave up its coordinator after an error. Either the client was stuck or did not poll, or no broker served the group.
@@ -563,7 +551,6 @@ note-unresolved = { $file }:{ $line }: { $key } { $doubt ->
 }
 note-volume = { $file }: { $verdict }. Analyze the volume alone for its findings.
 note-table-error = { $file }:{ $line }: not read: { $reason }
-note-table-lag = A group in the tables lags. Analyze the tables alone to see where, and compare two snapshots to see whether it catches up.
 hidden = kaas-orrery analyze or diff describes this without names, if you give --redact.
 replay-limit = Only the first { $limit } diagnoses are replayed.
 

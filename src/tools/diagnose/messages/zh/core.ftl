@@ -1,4 +1,3 @@
-column-cause = 原因
 column-group = 消费者组
 column-log-message = 消息
 column-logged = 时间
@@ -9,5 +8,5 @@ diagnose-consequences = 后果：
 diagnose-coordinator = 卷或表格中的协调器：{ $value }
 diagnose-evidence = 证据（共 { $count } 行）：
 diagnose-member = 消费者：{ $value }
-diagnose-others = 原因相同的其他诊断（--all 显示详情）
+diagnose-others = 其余各原因的日志行和步骤
 diagnose-timeline = 时间线

@@ -1,9 +1,5 @@
 ## Verdicts
 
-headline-cause = 已诊断：{ $cause }
-headline-cause-in-group = 已诊断消费者组 { $group }：{ $cause }
-headline-causes = { $groups } 个消费者组共有 { $count } 项诊断。最重要的是：{ $cause }
-headline-possible = 可能的原因：{ $cause }
 headline-healthy = 输入中没有已知故障
 headline-healthy-at = 没有已知故障（{ $time }）
 headline-healthy-between = 没有已知故障（{ $from } 至 { $to }）
@@ -138,10 +134,10 @@ step-longer-interval =
     [default] 仅当现值为默认的 { $limit } 秒时才使用此值：它
    *[other] 此值
 }是测得的最长间隔（{ $gap } 秒）的两倍。卡住的消费者也会因此更久地占用分区。
-symptoms-in = 出现症状的组：{ $names }。
 groups-read = 输入中的组：{ $names }。
 harm-unexplained = 原因不明的症状
-symptom-of-group = { $group }：{ $symptom }
+symptoms-in = 有症状的消费者组：{ $names }。
+symptoms-below = 这些症状没有指明消费者组。
 evidence-title = { $kind ->
     [poll] poll 超时
     [session] 会话超时
@@ -170,7 +166,6 @@ evidence-title = { $kind ->
    *[other] { $other }
 }
 evidence-suggests = 迹象：{ $cause }
-limit-further-causes = { $groups } 个消费者组共有 { $count } 项诊断，这是其中最重要的一项。
 limit-unknown-files = 以下文件中没有识别出任何内容：{ $names }。
 limit-more-consumers = 完整报告还列出了其他消费者。
 limit-more = 完整报告中还有 { $count } 条此类说明。
@@ -329,7 +324,6 @@ offsets-removed = broker 删除了没有成员的消费者组和过期的 Offset
 offsets-lost = 某个分区曾有已提交的 Offset，之后却没有了。
 volume-frozen = 卷上显示，该协调器的所有消费者组同时停止了提交。
 volume-unserved = assignment.json 没有为该消费者组指定存活的协调器。
-volume-is-urgent = 卷上有一个需要立即处理的问题：{ $conclusion }。
 table-offline = __consumer_offsets 的对应分区没有 leader。
 table-below-min-isr = __consumer_offsets 对应分区的同步副本数少于 min.insync.replicas。
 long-without-coordinator = 它在一次错误后放弃了协调器。要么客户端卡住了或没有调用 poll，要么没有 broker 为该组提供服务。
@@ -554,5 +548,4 @@ note-unresolved = { $file }:{ $line }：{ $key } { $doubt ->
 }
 note-volume = { $file }：{ $verdict }。单独分析该卷可查看详情。
 note-table-error = { $file }:{ $line }：未读取：{ $reason }
-note-table-lag = 表格中有组存在积压。单独分析这些表格可查看位置，比较两份快照可判断它是否在追赶。
 hidden = 带 --redact 运行 kaas-orrery analyze 或 diff，可得到不含名称的说明。

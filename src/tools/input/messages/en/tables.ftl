@@ -3,7 +3,7 @@
 tables-at = { $file }, line { $line }: { $reason }
 tables-nothing = Found no description of a topic or a group. Expected an archive from kaas-orrery copy, or the output of kafka-topics, kafka-consumer-groups, rpk group or kcat -L.
 # shared
-tables-command-failed = The command reported an error here, so its output is incomplete. Run it again. If it timed out, describe __consumer_offsets: a partition may be offline.
+tables-command-failed = A command failed or was interrupted here. Run it again. If it timed out, describe __consumer_offsets: a partition may be offline.
 tables-field = The field { $field } is missing or invalid. The line is probably cut off; copy the output again.
 tables-topic-row = This line is cut off, reformatted or not a row. Save the output of kafka-topics unchanged.
 tables-quorum-cut = The table of the controller quorum is cut off or damaged. Run kafka-metadata-quorum describe --replication again.

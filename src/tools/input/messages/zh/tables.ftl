@@ -2,7 +2,7 @@
 
 tables-at = { $file } 第 { $line } 行：{ $reason }
 tables-nothing = 未找到任何主题或消费者组的描述。需要 kaas-orrery copy 生成的归档，或 kafka-topics、kafka-consumer-groups、rpk group、kcat -L 的输出。
-tables-command-failed = 命令在此报错，输出不完整。请重新运行。如果是超时，请查看 __consumer_offsets 的描述：可能有分区离线。
+tables-command-failed = 命令在此失败或被中断。请重新运行。如果是超时，请查看 __consumer_offsets 的描述：可能有分区离线。
 tables-field = 字段 { $field } 缺失或无效。该行可能被截断，请重新复制输出。
 tables-topic-row = 此行被截断、格式已改变或不是表格行。请原样保存 kafka-topics 的输出。
 tables-quorum-cut = 控制器仲裁的表格不完整或已损坏。请重新运行 kafka-metadata-quorum describe --replication。

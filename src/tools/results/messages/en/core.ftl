@@ -16,12 +16,17 @@ analyze-note = { $message } [{ $code }{ $count ->
    *[other] , 1 of { $count }
 }]
 analyze-notes = Notes
-analyze-notes-detail = Notes in detail
-analyze-other-steps = Each finding with its place and steps
-analyze-other-tables = The other tables
+analyze-other-steps = Each finding and note
+analyze-other-tables = All tables
 analyze-pinned = pinned
 analyze-redacted = Names are pseudonyms, and their numbers are not pod ordinals. Run without --redact before acting on a pod, group or file.
-analyze-totals = In all: { $counts }.
+analyze-totals = In all: { $errors ->
+    [one] 1 error
+   *[other] { $errors } errors
+}, { $warnings ->
+    [one] 1 warning
+   *[other] { $warnings } warnings
+}.
 analyze-transactions = Transactions{ $slots ->
     [unknown] {""}
    *[other] {" "}({ $slots } slots)
@@ -127,6 +132,7 @@ kafka-legend = A dash is a value that the tables do not show.
 kafka-lookup = How Apache Kafka selects the coordinator
 kafka-redacted = Groups, topics, members and files have pseudonyms. Broker ids and partitions are real.
 plan-assumptions = Assumptions
+plan-costs = The moves and costs of each step
 plan-errors = Expected error responses: { $errors }.
 plan-legend = { $unconsumed ->
     [false] Broker columns count groups.
@@ -134,7 +140,6 @@ plan-legend = { $unconsumed ->
 }
 plan-net-moves = Groups that end up on a different broker
 plan-start = start
-plan-step-moves = The groups that move in each step
 plan-steps = Effect of each step
 plan-unknown = unknown
 plan-variants = For comparison: faulty rule variants

@@ -13,12 +13,11 @@ analyze-hashed = 哈希
 analyze-no-file = 无文件
 analyze-note = { $message }[{ $code }，共 { $count } 条]
 analyze-notes = 提示
-analyze-notes-detail = 提示的详情
-analyze-other-steps = 每条检查结果的位置和处理步骤
-analyze-other-tables = 其他表格
+analyze-other-steps = 每项检查结果和提示
+analyze-other-tables = 所有表格
 analyze-pinned = 固定
 analyze-redacted = 名称均为化名，其编号不是 Pod 序号。操作 Pod、消费者组或文件之前，请去掉 --redact 重新运行。
-analyze-totals = 共 { $counts }。
+analyze-totals = 共 { $errors } 个错误，{ $warnings } 个警告。
 analyze-transactions = 事务{ $slots ->
     [unknown] {""}
    *[other] （{ $slots } 个槽位）
@@ -116,6 +115,7 @@ kafka-legend = 短横线表示表格中没有该值。
 kafka-lookup = Apache Kafka 如何选择协调器
 kafka-redacted = 消费者组、主题、成员和文件均为化名。Broker ID 和分区是真实值。
 plan-assumptions = 假设
+plan-costs = 每一步的迁移和代价
 plan-errors = 预计的错误响应：{ $errors }。
 plan-legend = { $unconsumed ->
     [false] 各 broker 列为消费者组数。
@@ -123,7 +123,6 @@ plan-legend = { $unconsumed ->
 }
 plan-net-moves = 最终位于另一个 broker 的消费者组
 plan-start = 开始
-plan-step-moves = 每一步迁移的组
 plan-steps = 每一步的影响
 plan-unknown = 未知
 plan-variants = 对比：错误的规则变体

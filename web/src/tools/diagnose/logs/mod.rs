@@ -3,6 +3,7 @@
 mod card;
 mod lines;
 
+use crate::tools::evidence::copy::OpenedCopy;
 use orrery_diagnose::Section;
 use yew::prelude::*;
 
@@ -14,7 +15,7 @@ use crate::app::open::Opener;
 use crate::app::route::{Navigation, Options, View};
 use crate::app::shell::pickers::pick_further_files;
 use crate::platform::{browser, dom};
-use crate::tools::evidence::logs::Logs;
+use crate::tools::evidence::logs::{Logs, OPTION};
 use crate::widgets::answer::{Additions, answer};
 use crate::widgets::fold::Fold;
 use crate::widgets::menu::{Menu, MenuItem};
@@ -46,7 +47,7 @@ pub fn LogReport(props: &LogReportProps) -> Html {
         None => causes(props),
         Some("timeline") => lines::timeline(&investigation.timeline),
         Some(_) => {
-            html! { <>{ lines::files(&investigation.files) }<PasteBox opener={props.opener.clone()} adds={props.logs.accepts_more()} /></> }
+            html! { <>{ lines::files(&investigation.files) }{ removals(props) }<PasteBox opener={props.opener.clone()} adds={props.logs.accepts_more()} /></> }
         }
     };
     let write = use_callback(props.logs.clone(), |(), logs| logs.investigation.markdown(locale()));
@@ -71,12 +72,31 @@ pub fn LogReport(props: &LogReportProps) -> Html {
     html! { <div class="report diagnose logs prose">{ report(actions, answer(&investigation.answer(), "h1", additions), details) }</div> }
 }
 
+/// A button for each snapshot that takes it out of the diagnosis.
+fn removals(props: &LogReportProps) -> Html {
+    let button = |snapshot: &OpenedCopy| {
+        let (logs, opener, removed) = (props.logs.clone(), props.opener.clone(), snapshot.clone());
+        let onclick = move |_| {
+            let (inputs, rest) = (
+                logs.inputs.clone(),
+                logs.snapshots.iter().filter(|own| **own != removed).cloned().collect(),
+            );
+            opener.load(async |_| Ok(Logs::with(inputs, rest).show()));
+        };
+        html! { <button type="button" class="btn" {onclick}>{ say(keys::LOGS_REMOVE).name("name", &snapshot.label()).text() }</button> }
+    };
+    html! { if !props.logs.snapshots.is_empty() { <div class="row">{ for props.logs.snapshots.iter().map(button) }</div> } }
+}
+
 /// Returns to the diagnosis of the document.
 pub fn close_button(on_navigate: &Callback<Navigation>) -> Html {
     let onclick = on_navigate.reform(|_: MouseEvent| {
         Logs::forget();
         dom::focus("main");
-        Navigation::Options(View::Diagnose, Options::default())
+        Navigation::Options(
+            View::Diagnose,
+            super::verdict::options().without(OPTION).without("tab"),
+        )
     });
     html! { <button type="button" class="btn ghost" {onclick}>{ t(keys::LOGS_CLOSE) }</button> }
 }
@@ -85,7 +105,7 @@ fn export_menu(logs: &Same<Logs>) -> Html {
     let logs = logs.clone();
     let download = Callback::from(move |redact: bool| {
         let report =
-            orrery::diagnose(&logs.inputs, orrery::DiagnoseOptions { redact, lang: locale() });
+            orrery::diagnose(&logs.all(), orrery::DiagnoseOptions { redact, lang: locale() });
         let json = serde_json::to_string_pretty(&report);
         browser::download("diagnosis.json", "application/json", &json.unwrap_or_default());
     });

@@ -17,7 +17,7 @@ use crate::app::document::Document;
 use crate::app::messages::{keys, locale, say, t, tell};
 use crate::app::notice;
 use crate::app::open::Opener;
-use crate::app::progress::{PAINT_MS, Task, TaskResult};
+use crate::app::progress::{PAINT_MS, Task, TaskError, TaskResult};
 use crate::app::route::{Navigation, Options};
 use crate::app::share::download_zip;
 use crate::app::shell::pickers;
@@ -31,7 +31,7 @@ use crate::widgets::focus::use_kept_focus;
 use crate::widgets::report::report;
 use crate::widgets::same::Same;
 use crate::widgets::summary::{Line, summary};
-use crate::widgets::ticket::CopyMarkdown;
+use crate::widgets::ticket::{self, CopyMarkdown};
 use crate::widgets::{answer, figure, ui};
 
 /// The option with the entries that are accepted for these copies only, so that a later loss fails again.
@@ -61,8 +61,8 @@ pub fn PairView(props: &PairProps) -> Html {
         },
     );
     use_kept_focus(".pair .report-answer", ".pair .diagnose-next button");
-    let overview = match result {
-        Some(Ok(overview)) => overview,
+    let (overview, result) = match result {
+        Some(Ok(own)) => (own.overview.clone(), own),
         Some(Err(error)) => {
             return html! { <div class="page"><h1>{ t(keys::PAIR_FAILED) }</h1><p class="lead" role="alert">{ error }</p>{ each_copy(props) }</div> };
         }
@@ -80,7 +80,9 @@ pub fn PairView(props: &PairProps) -> Html {
         Command::WriteRestore { directory, .. } => {
             Some(download(overview.clone(), directory.clone()))
         }
-        Command::Options(_) => Some(ignore(keys::PAIR_ACCEPT, Some(wider.join("\n")))),
+        Command::Options(_) if !overview.culprits.is_empty() => {
+            Some(ignore(keys::PAIR_ACCEPT, Some(wider.join("\n"))))
+        }
         Command::Diagnose => Some(
             html! { <button type="button" class="btn primary" onclick={|_| pickers::pick_files()}>{ t(keys::PAIR_OPEN_LOGS) }</button> },
         ),
@@ -88,13 +90,13 @@ pub fn PairView(props: &PairProps) -> Html {
     };
     let [before, after] = &props.copies;
     let shown = (overview.clone(), [before.label(), after.label()]);
-    let copied = shown.clone();
+    let names = shown.1.clone();
     let copies = html! { <Line tone={Tone::Neutral} title={t(keys::PAIR_INPUT)}>{ each_copy(props) }<IgnoreList accepted={accepted.clone()} /></Line> };
     let actions = html! {
         <>
             <button type="button" class="btn ghost" onclick={open(props, before, Some(after))}>{ ui::icon("swap") }{ t(keys::PAIR_SWAP) }</button>
             { pickers::compare_menu() }
-            <CopyMarkdown write={move |()| rest::markdown(&copied.0, &copied.1)} />
+            <CopyMarkdown write={move |()| ticket::document(&result.answer, &names)} />
         </>
     };
     let figure = html! {
@@ -128,12 +130,12 @@ pub async fn hold(document: &Document, task: &Task) -> TaskResult<Option<Answer>
     let Some((before, after)) = document.before().zip(document.copy()) else {
         return Ok(None);
     };
-    Ok(compare(before, &after, &verdict::options(), None, task).await?.hold())
+    Ok(compare(before, &after, &verdict::options(), None, task).await?.overview.hold())
 }
 
 /// Offers to compare a copy with the one that was open before it, if both are of one cluster.
 pub fn offer(copy: &OpenedCopy, opener: &Opener) -> Option<Html> {
-    let other = autosave::previous_copy().filter(|other| other.files() != copy.files())?;
+    let other = autosave::previous_copy().filter(|other| !other.is_part_of(copy))?;
     other.before(copy).ok()?.is_of_one_cluster().then_some(())?;
     let label = say(keys::PAIR_OFFER).name("name", &other.label()).text();
     let (opener, copy) = (opener.clone(), copy.clone());
@@ -150,20 +152,32 @@ pub(super) async fn compare(
     options: &Options,
     list: Option<String>,
     task: &Task,
-) -> TaskResult<Overview> {
+) -> TaskResult<Compared> {
     // The comparison does not yield, so its notice is painted first.
     browser::sleep(PAINT_MS).await;
     task.check()?;
     let mut given = time::given(options);
     let list = list.or_else(|| browser::stored(LIST)).unwrap_or_default();
     let lists = [&*list, options.get(IGNORE).unwrap_or("")];
-    given.ignore = Ignore::parse(lists).map_err(|error| tell(&error))?;
+    given.ignore = Ignore::parse(lists).map_err(|error| tell(&error))?.shared();
     if let Some((one, other)) = before.path().zip(after.path())
         && one != other
     {
         given.paths = vec![one.to_owned(), other.to_owned()];
     }
-    Ok(Overview::of(before.before(after)?, given).map_err(|error| tell(&error))?)
+    let pair = before.before(after)?;
+    let result = orrery::diff(&[before, after].map(|copy| copy.snapshot().clone()), &given)
+        .map_err(TaskError::from)?;
+    let result = result.comparison();
+    let overview =
+        Overview::of(result.compared(), pair, given.now).ok_or_else(|| t(keys::PAIR_FAILED))?;
+    Ok(Compared { overview: Same::new(overview), answer: result.answer.clone() })
+}
+
+pub(super) struct Compared {
+    pub overview: Same<Overview>,
+    /// That of `diff`.
+    answer: orrery::Answer,
 }
 
 #[derive(PartialEq, Properties)]

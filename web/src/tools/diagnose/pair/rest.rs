@@ -1,14 +1,12 @@
-//! What the answer and the figure leave out, as lines and as Markdown.
+//! What the answer and the figure leave out, as lines.
 
 use orrery_analysis::difference::overview::Overview;
-use orrery_measure::answer::{Layout, Tone};
-use orrery_model::base::doc::Block;
-use orrery_model::base::markdown;
+use orrery_measure::answer::Tone;
 use orrery_model::base::messages::Message;
 use orrery_model::base::sort::Sort;
 use yew::prelude::*;
 
-use crate::app::messages::{keys, locale, say, t, tell};
+use crate::app::messages::{keys, say, t, tell};
 use crate::widgets::listing::{Listing, ROWS_MAX, more};
 use crate::widgets::same::Same;
 use crate::widgets::summary::Line;
@@ -41,18 +39,6 @@ pub fn lines(overview: &Same<Overview>) -> Html {
     let mut all = Vec::from_iter(tables.chain(statements));
     all.order_by_key(|(tone, ..)| *tone as u8);
     html! { for (tone, title, detail, body) in all { { line(tone, title, detail, body) } } }
-}
-
-pub fn markdown(overview: &Same<Overview>, [before, after]: &[String; 2]) -> String {
-    let [then, now] = overview.times.each_ref().map(tell);
-    let mut blocks = overview.answer.blocks(Layout::whole(locale()), None);
-    blocks.push(Block::line(format!("{before} ({then}) → {after} ({now})"), None));
-    for statement in &overview.statements {
-        blocks.push(Block::line(tell(&statement.title), None));
-        blocks.extend((!statement.items.is_empty()).then(|| Block::items(texts(&statement.items))));
-    }
-    blocks.extend(listings(overview).flat_map(|(_, listing)| listing.blocks()));
-    markdown::text(blocks, 2)
 }
 
 fn texts(items: &[Message]) -> Vec<String> {

@@ -1,6 +1,6 @@
 //! Asks for the time that the copies lack: the interval of two tables, or when the second volume was copied.
 
-use orrery_analysis::difference::overview::Given;
+use orrery::DiffOptions;
 use orrery_model::base::duration;
 use orrery_model::base::time::WallTime;
 use wasm_bindgen::JsCast;
@@ -14,12 +14,12 @@ use crate::platform::dom;
 use crate::tools::diagnose::set_option;
 use crate::tools::evidence::copy::OpenedCopy;
 
-pub fn given(options: &Options) -> Given {
+pub fn given(options: &Options) -> DiffOptions {
     let interval_ms = options.get("interval").and_then(duration::parse);
-    Given {
+    DiffOptions {
         interval_ms: interval_ms.filter(|ms| *ms > 0),
         now: options.get("now").and_then(WallTime::parse),
-        ..Given::default()
+        ..DiffOptions::default()
     }
 }
 

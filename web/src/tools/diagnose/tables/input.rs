@@ -1,12 +1,13 @@
 //! The files that were read, and a field that adds further output to them.
 
+use orrery_analysis::volume::File;
 use orrery_measure::answer::{Command, System};
 use yew::prelude::*;
 
 use crate::app::Open;
 use crate::app::messages::{keys, t};
 use crate::platform::dom;
-use crate::tools::evidence::tables::OpenedTables;
+use crate::tools::evidence::tables::{OpenedTables, PASTED_FILE};
 use crate::widgets::fields::LoneCommand;
 use crate::widgets::same::Same;
 use crate::widgets::ui;
@@ -23,7 +24,7 @@ pub fn InputTab(InputProps { opened, on_open }: &InputProps) -> Html {
     let add = {
         let (opened, on_open, text, error) =
             (opened.clone(), on_open.clone(), text.clone(), error.setter());
-        move |_| match opened.with_text(&text) {
+        move |_| match opened.with_files(&[File::new(PASTED_FILE, text.as_str())]) {
             Ok(open) => {
                 dom::focus("main");
                 on_open.emit(open);

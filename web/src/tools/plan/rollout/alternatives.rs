@@ -1,7 +1,6 @@
 //! Other ways to restart the brokers.
 
-use orrery_analysis::plan;
-use orrery_analysis::plan::{Order, PlanStart, WrittenStep};
+use orrery_analysis::plan::{Order, WrittenStep};
 use orrery_measure::plan::{Cost, Plan};
 use orrery_model::base::messages::grouped;
 use yew::prelude::*;
@@ -13,7 +12,6 @@ use crate::app::route::{Navigation, Options, View};
 use crate::platform::dom;
 use crate::tools::plan::parts::progress;
 use crate::views::background::{StepCounter, use_background};
-use crate::widgets::same::Same;
 use crate::widgets::ui;
 
 const METRICS: [Key; 4] =
@@ -27,14 +25,13 @@ struct Results {
 #[derive(PartialEq, Properties)]
 pub struct AlternativesProps {
     pub request: Request,
-    pub start: Same<PlanStart>,
+
     pub on_navigate: Callback<Navigation>,
 }
 
 #[component]
 pub fn Alternatives(props: &AlternativesProps) -> Html {
-    let (results, is_pending) =
-        use_background((props.request.clone(), props.start.clone()), evaluate);
+    let (results, is_pending) = use_background(props.request.clone(), evaluate);
     html! {
         <>
             if let Some(Err(error)) = &results { <p>{ error }</p> }
@@ -53,15 +50,12 @@ pub fn Alternatives(props: &AlternativesProps) -> Html {
     }
 }
 
-async fn evaluate(
-    (request, start): &(Request, Same<PlanStart>),
-    task: &Task,
-) -> TaskResult<Results> {
+async fn evaluate(request: &Request, task: &Task) -> TaskResult<Results> {
     let counter = StepCounter::new(task);
-    let (changes, options) = (request.changes(start)?, request.plan_options()?);
-    let rollout = plan::rollout_with_progress(start, &changes, &options, &counter).await?;
+    let rollout = request.plan(request.plan_options()?, &counter).await?.plan.rollout;
     let usual = request.with_steps(&[]).forecast(&counter).await;
-    let mut candidates = usual.map(|(usual, _)| standard_restarts(&usual.plan)).unwrap_or_default();
+    let mut candidates =
+        usual.map(|usual| standard_restarts(&usual.plan.rollout.plan)).unwrap_or_default();
     if let Some(order) = &rollout.order {
         let mut steps = steps(&request.options);
         steps[0].value = order.brokers.join(",");
@@ -70,8 +64,8 @@ async fn evaluate(
     let mut restarts = Vec::new();
     for (label, steps) in candidates {
         let request = request.with_steps(&steps);
-        if let Ok((forecast, _)) = request.forecast(&counter).await {
-            restarts.push((label, request.options, forecast.plan.cost()));
+        if let Ok(planned) = request.forecast(&counter).await {
+            restarts.push((label, request.options, planned.plan.rollout.plan.cost()));
         }
     }
     task.check()?;

@@ -1,6 +1,5 @@
 //! A plan as edits, for a walkthrough or for both systems.
 
-use orrery_measure::answer::Target;
 use orrery_measure::plan::PlanStep;
 use orrery_session::Edit;
 
@@ -25,8 +24,8 @@ pub async fn of(document: &Document, options: Options, task: &Task) -> TaskResul
     if (kills && stops) || written.iter().any(|step| step.how == "replace") {
         return Err(t(keys::PRESENT_NO_PLAN).into());
     }
-    let request = Request { target: Target::default(), start, options };
-    let (forecast, _) = request.forecast(&StepCounter::new(task)).await?;
+    let request = Request { planner: start, copy: document.copy(), options };
+    let forecast = request.forecast(&StepCounter::new(task)).await?.plan.rollout;
     let edits = forecast.plan.steps.iter().map(|step| of_step(step, document, kills));
     Ok(edits.collect::<Option<Vec<_>>>().ok_or_else(|| t(keys::PRESENT_NO_PLAN))?.concat())
 }

@@ -5,7 +5,7 @@ use orrery_measure::plan::Consumers;
 use orrery_model::protocol::design::all_rules;
 use yew::prelude::*;
 
-use super::request::{self, Request, STEP_KINDS, Start};
+use super::request::{self, Request, STEP_KINDS};
 use crate::app::messages::{Key, keys, say, t};
 use crate::app::route::{Navigation, View};
 use crate::platform::dom;
@@ -34,9 +34,9 @@ const KAFKA_ACTIVE_GROUPS: &[(&str, Key)] =
 pub fn form(request: &Request, on_navigate: &Callback<Navigation>) -> Html {
     let form = Form { request, on_navigate };
     let steps = request::steps(&request.options);
-    let (consumers, active) = match request.start {
-        Start::Kaas(..) => (keys::PLAN_CONSUMERS, ACTIVE_GROUPS),
-        Start::Kafka(_) => (keys::TABLES_PLAN_CONSUMERS, KAFKA_ACTIVE_GROUPS),
+    let (consumers, active) = match request.kaas() {
+        Some(_) => (keys::PLAN_CONSUMERS, ACTIVE_GROUPS),
+        None => (keys::TABLES_PLAN_CONSUMERS, KAFKA_ACTIVE_GROUPS),
     };
     let defaults = Consumers::default();
     html! {
@@ -75,9 +75,11 @@ impl Form<'_> {
     }
 
     fn step(&self, index: usize, step: &WrittenStep, can_remove: bool) -> Html {
-        let start = self.request.start.clone();
+        let start = self.request.clone();
         let mut kinds = translated(STEP_KINDS);
-        kinds.retain(|(kind, _)| !start.is_kafka() || !["scale", "rule"].contains(&kind.as_str()));
+        kinds.retain(|(kind, _)| {
+            start.kaas().is_some() || !["scale", "rule"].contains(&kind.as_str())
+        });
         let placeholder = format!("{0}2, {0}1", start.broker_prefix());
         let on_kind = self.edit(move |steps, kind: String| {
             steps[index] =
@@ -107,7 +109,7 @@ impl Form<'_> {
     }
 
     fn restart_settings(&self, index: usize, step: &WrittenStep) -> Html {
-        let shutdowns = if self.request.start.is_kafka() { KAFKA_SHUTDOWNS } else { SHUTDOWNS };
+        let shutdowns = if self.request.kaas().is_none() { KAFKA_SHUTDOWNS } else { SHUTDOWNS };
         let on_how = self.edit(move |steps, how| steps[index].how = how);
         let on_batch = self.edit(move |steps, batch| steps[index].batch = batch);
         html! {
@@ -130,7 +132,7 @@ impl Form<'_> {
 }
 
 /// The value that a step starts with.
-fn example_value(kind: &str, start: &Start) -> String {
+fn example_value(kind: &str, start: &Request) -> String {
     let brokers = start.brokers();
     match kind {
         "restart" => "all".to_owned(),

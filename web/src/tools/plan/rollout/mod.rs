@@ -9,24 +9,23 @@ mod request;
 mod steps;
 mod systems;
 
-use orrery_analysis::evidence::Snapshot;
-use orrery_analysis::plan::{Forecast, PlanStart};
-use orrery_measure::answer::{Command, Costs, Target};
-use orrery_model::protocol::version::Version;
+use orrery_analysis::plan::{PlanStart, Rollout};
+use orrery_measure::answer::{Command, Costs};
+use orrery_model::sim::complete;
+use orrery_results::plan;
 use orrery_scenario::Flavor;
 use yew::prelude::*;
 
 use self::alternatives::Alternatives;
 use self::moves::Moves;
-use self::request::{Request, Start};
+use self::request::Request;
 use super::{PlanProps, baseline, parts};
 use crate::app::document::Document;
 use crate::app::messages::{Key, Say, keys, say, t};
 use crate::app::progress::{Task, TaskResult};
 use crate::app::route::{Navigation, Options, View};
 use crate::tools::design::quoted_labels;
-use crate::tools::diagnose::{Verdict, how_to_copy, pair};
-use crate::tools::evidence::copy::OpenedCopy;
+use crate::tools::diagnose::{Verdict, how_to_copy, ignore_list, pair};
 use crate::tools::evidence::logs::Logs;
 use crate::tools::evidence::tables::PASTED_FILE;
 use crate::tools::loss::erasure_link;
@@ -62,9 +61,9 @@ pub fn RolloutView(props: &PlanProps) -> Html {
         }
         Some(Ok((_, Some((start, document))))) => {
             let request = Request {
-                start: Start::clone(start),
+                planner: start.clone(),
+                copy: document.copy(),
                 options: props.options.clone(),
-                target: target(document).unwrap_or_default(),
             };
             let compared = (document.runs().len() > 1).then(|| document.clone());
             html! { <Planner {verdict} is_simulated={!document.is_real_cluster()} {request} {compared} paths={paths(document)} title={document.title()} on_navigate={&props.on_navigate} /> }
@@ -92,26 +91,25 @@ fn paths(document: &Document) -> Option<Vec<String>> {
     tables.or_else(|| Some(vec![volume()?]))
 }
 
-fn target(document: &Document) -> Option<Target> {
-    let tables = document.tables().map(|opened| opened.answer.answer.target.clone());
-    tables.or_else(|| Some(document.volume()?.target()))
-}
-
 /// The commands of a snapshot's plan act on a real cluster, so nothing that was simulated may change it.
-async fn start_of(document: &Document, task: &Task) -> TaskResult<Option<Start>> {
-    let start = match document.copy() {
-        Some(OpenedCopy::Tables(opened)) => return Ok(Some(Start::Kafka(opened))),
-        Some(OpenedCopy::Volume(opened)) => PlanStart::of(
-            Snapshot::of_volume(&opened.volume, &opened.extras),
-            &mut Default::default(),
-        ),
+async fn start_of(document: &Document, task: &Task) -> TaskResult<Option<Same<plan::Planner>>> {
+    let planner = match document.copy() {
+        Some(copy) => plan::Planner::new(
+            copy.snapshot(),
+            ignore_list(),
+            Vec::from_iter(copy.path().map(str::to_owned)),
+            false,
+        )
+        .ok(),
         None => {
             let document = baseline(document, task).await?;
-            let run = document.run(Flavor::Kaas);
-            run.and_then(|run| PlanStart::of_simulation(run.simulation()))
+            let start = document
+                .run(Flavor::Kaas)
+                .and_then(|run| PlanStart::of_simulation(run.simulation()));
+            start.map(plan::Planner::of_simulation)
         }
     };
-    Ok(start.map(|start| Start::Kaas(Same::new(start))))
+    Ok(planner.map(Same::new))
 }
 
 #[derive(PartialEq, Properties)]
@@ -135,8 +133,9 @@ fn Planner(props: &PlannerProps) -> Html {
     let has_settings = *use_state(|| request.options != Options::default());
     let (result, is_pending) =
         use_background(request.clone(), async |request: &Request, task: &Task| {
-            let (mut forecast, answer) = request.forecast(&StepCounter::new(task)).await?;
-            if let Start::Kaas(start) = &request.start {
+            let planned = request.forecast(&StepCounter::new(task)).await?.plan;
+            let (mut forecast, answer) = (planned.rollout, planned.answer);
+            if let Some(start) = request.kaas() {
                 let changes = request.changes(start)?;
                 forecast.plan.label_rules(&changes, quoted_labels);
             }
@@ -146,10 +145,7 @@ fn Planner(props: &PlannerProps) -> Html {
         let onclick = props.on_navigate.reform(|_| Navigation::Show(View::Diagnose));
         (*command == Command::Analyze).then(|| html! { <button type="button" class="btn" {onclick}>{ t(keys::PLAN_SHOW_FINDINGS) }</button> })
     };
-    let version = match &request.start {
-        Start::Kaas(start) => start.version.simulated(),
-        Start::Kafka(_) => Version::default(),
-    };
+    let version = request.kaas().map(|start| start.version.simulated()).unwrap_or_default();
     let (answer, body) = match &result {
         None => (parts::working(), Html::default()),
         Some(Err(error)) => (
@@ -172,11 +168,10 @@ fn Planner(props: &PlannerProps) -> Html {
             )
         }
     };
-    let copy = result.and_then(Result::ok).filter(|_| !is_pending).map(|planned| {
-        let (title, paths, request) = (props.title.clone(), props.paths.clone(), request.clone());
+    let copy = result.and_then(Result::ok).filter(|_| !is_pending).map(|_| {
+        let request = request.clone();
         let write = move |()| {
-            let (forecast, answer) = &*planned;
-            export::markdown(&title, paths.clone(), &request, &forecast.plan, answer)
+            complete(export::markdown(&request, &StepCounter::uninterrupted())).unwrap_or_default()
         };
         html! { <CopyMarkdown write={Callback::from(write)} /> }
     });
@@ -197,11 +192,8 @@ fn Planner(props: &PlannerProps) -> Html {
     }
 }
 
-fn figure(props: &PlannerProps, forecast: &Same<Forecast>) -> Html {
-    let draining = match &props.request.start {
-        Start::Kaas(start) => start.cluster.draining(),
-        Start::Kafka(_) => Vec::new(),
-    };
+fn figure(props: &PlannerProps, forecast: &Same<Rollout>) -> Html {
+    let draining = props.request.kaas().map(|start| start.cluster.draining()).unwrap_or_default();
     html! {
         <>
             if let Some(document) = props.compared.clone() {
@@ -214,7 +206,7 @@ fn figure(props: &PlannerProps, forecast: &Same<Forecast>) -> Html {
     }
 }
 
-fn details(props: &PlannerProps, forecast: &Same<Forecast>, costs: &Costs) -> Html {
+fn details(props: &PlannerProps, forecast: &Same<Rollout>, costs: &Costs) -> Html {
     let command_hint = if props.paths.iter().flatten().any(|path| path == PASTED_FILE) {
         keys::TABLES_PLAN_COMMAND
     } else if props.paths.iter().flatten().any(|path| path == PLACEHOLDER) {
@@ -224,16 +216,12 @@ fn details(props: &PlannerProps, forecast: &Same<Forecast>, costs: &Costs) -> Ht
     } else {
         keys::PLAN_COMMAND_OWN
     };
-    let kaas = match &props.request.start {
-        Start::Kaas(start) => Some(start),
-        Start::Kafka(_) => None,
-    };
     html! {
         <div class="card summary">
             <Line title={t(keys::PLAN_STEPS)}><steps::StepTable forecast={forecast.clone()} costs={costs.clone()} /></Line>
             <Line title={t(keys::PLAN_ALL_MOVES)}><Moves forecast={forecast.clone()} on_navigate={&props.on_navigate} /></Line>
-            if let Some(start) = kaas {
-                <Line title={t(keys::PLAN_ALTERNATIVES)}><Alternatives request={props.request.clone()} start={start.clone()} on_navigate={&props.on_navigate} /></Line>
+            if props.request.kaas().is_some() {
+                <Line title={t(keys::PLAN_ALTERNATIVES)}><Alternatives request={props.request.clone()}  on_navigate={&props.on_navigate} /></Line>
             }
             <Line title={t(keys::PLAN_COMMAND)}>
                 <p class="hint">{ t(command_hint) }</p>
@@ -245,7 +233,7 @@ fn details(props: &PlannerProps, forecast: &Same<Forecast>, costs: &Costs) -> Ht
 
 /// Says what is planned, and for which cluster.
 fn lead(request: &Request, title: &str) -> Say {
-    let Start::Kaas(start) = &request.start else {
+    let Some(start) = request.kaas() else {
         return say(keys::TABLES_PLAN_LEAD);
     };
     let sentence = match request::steps(&request.options).as_slice() {

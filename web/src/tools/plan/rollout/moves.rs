@@ -1,6 +1,6 @@
 //! The list of every move in a plan.
 
-use orrery_analysis::plan::Forecast;
+use orrery_analysis::plan::Rollout;
 use orrery_measure::plan::Plan;
 use orrery_model::base::names::natural_key;
 use orrery_model::base::sort::Sort as _;
@@ -27,7 +27,7 @@ type Row = (usize, Move);
 
 #[derive(PartialEq, Properties)]
 pub struct MovesProps {
-    pub forecast: Same<Forecast>,
+    pub forecast: Same<Rollout>,
     pub on_navigate: Callback<Navigation>,
 }
 

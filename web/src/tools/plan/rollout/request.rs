@@ -2,21 +2,21 @@
 //!
 //! The URL options have the names of the flags of `kaas-orrery plan`.
 
+use crate::app::messages::t;
+use crate::tools::evidence::copy::OpenedCopy;
+use crate::tools::evidence::describe;
 use orrery_analysis::plan;
-use orrery_analysis::plan::{
-    Forecast, KafkaPlanner, PlanInputs, PlanOptions, PlanStart, WrittenStep, number_or_text,
-    step_flags,
-};
-use orrery_measure::answer::{Answer, Target, path_word, word};
-use orrery_measure::arguments::ArgumentError;
+use orrery_analysis::plan::{PlanOptions, PlanStart, WrittenStep, number_or_text, step_flags};
+use orrery_measure::answer::{path_word, word};
 use orrery_measure::plan::Change;
 use orrery_model::base::json::Json;
+use orrery_results::plan::{Changes, Planned, Planner, Start};
 use serde_json::{Value, json};
+use std::num::NonZeroU32;
 
-use crate::app::messages::{Key, keys, say, tell};
+use crate::app::messages::{Key, keys, say};
 use crate::app::progress::TaskResult;
 use crate::app::route::Options;
-use crate::tools::evidence::tables::OpenedTables;
 use crate::views::background::StepCounter;
 use crate::widgets::same::Same;
 
@@ -81,16 +81,22 @@ fn settings(options: &Options, fields: &[(&str, &str)]) -> Value {
         .collect()
 }
 
-/// The cluster before the first step.
+/// Everything that determines a plan.
 #[derive(Clone, PartialEq)]
-pub enum Start {
-    Kaas(Same<PlanStart>),
-    Kafka(Same<OpenedTables>),
+pub struct Request {
+    pub planner: Same<Planner>,
+    /// The snapshot that it starts from, unless that is a simulation.
+    pub copy: Option<OpenedCopy>,
+    pub options: Options,
 }
 
-impl Start {
-    pub fn is_kafka(&self) -> bool {
-        matches!(self, Self::Kafka(_))
+impl Request {
+    /// `None` for Apache Kafka.
+    pub fn kaas(&self) -> Option<&PlanStart> {
+        match &self.planner.start {
+            Start::Kaas(start) => Some(start),
+            Start::Kafka(..) => None,
+        }
     }
 
     /// What precedes the number in a broker id.
@@ -100,51 +106,52 @@ impl Start {
     }
 
     pub fn brokers(&self) -> Vec<String> {
-        match self {
-            Self::Kaas(start) => {
-                start.cluster.assignment.brokers.iter().map(|broker| broker.id.clone()).collect()
-            }
-            Self::Kafka(opened) => {
+        match &self.copy {
+            Some(OpenedCopy::Tables(opened)) => {
                 opened.report.brokers.iter().map(|broker| broker.id.clone()).collect()
             }
+            _ => self
+                .kaas()
+                .iter()
+                .flat_map(|start| &start.cluster.assignment.brokers)
+                .map(|broker| broker.id.clone())
+                .collect(),
         }
     }
-}
 
-/// Everything that determines a plan.
-#[derive(Clone, PartialEq)]
-pub struct Request {
-    pub start: Start,
-    pub options: Options,
-    pub target: Target,
-}
-
-impl Request {
     pub fn with_steps(&self, steps: &[WrittenStep]) -> Self {
         Self { options: with_steps(&self.options, steps), ..self.clone() }
     }
 
-    pub async fn forecast(&self, progress: &StepCounter<'_>) -> TaskResult<(Forecast, Answer)> {
-        let (forecast, answer) = match &self.start {
-            Start::Kaas(start) => {
-                let (changes, options) = (&self.changes(start)?, &self.plan_options()?);
-                let inputs = PlanInputs { start, changes, options };
-                inputs.answered(progress).await
-            }
-            Start::Kafka(opened) => {
-                let changes: Value =
-                    steps(&self.options).iter().flat_map(WrittenStep::changes).collect();
-                let planner = KafkaPlanner::of_copy(
-                    &opened.tables,
-                    &opened.extras,
-                    &changes.into(),
-                    &mut Default::default(),
-                )
-                .map_err(describe)?;
-                planner.answered(&self.plan_options()?, progress).await
-            }
-        }?;
-        Ok((forecast, answer.at(self.target.clone())))
+    /// The plan, without its alternatives.
+    pub async fn forecast(&self, progress: &StepCounter<'_>) -> TaskResult<Planned> {
+        self.plan(PlanOptions { skips_alternatives: true, ..self.plan_options()? }, progress).await
+    }
+
+    pub async fn plan(
+        &self,
+        options: PlanOptions,
+        progress: &StepCounter<'_>,
+    ) -> TaskResult<Planned> {
+        let is_invalid = |batch: &str| !batch.is_empty() && batch.parse::<NonZeroU32>().is_err();
+        if let Some((number, _)) = (1_u32..)
+            .zip(steps(&self.options))
+            .find(|(_, step)| step.is_restart() && is_invalid(step.batch.trim()))
+        {
+            return Err(say(keys::PLAN_STEP_ERROR)
+                .count("number", number)
+                .arg("error", t(keys::PLAN_BATCH_ERROR))
+                .text()
+                .into());
+        }
+        let changes = match self.kaas() {
+            Some(start) => Changes::from_iter(self.changes(start)?),
+            None => Changes::from_json(
+                &Value::from_iter(steps(&self.options).iter().flat_map(WrittenStep::changes))
+                    .to_string(),
+            ),
+        };
+        Ok(self.planner.plan(&changes, options, None, progress).await?.map_err(describe)?)
     }
 
     pub fn changes(&self, start: &PlanStart) -> Result<Vec<Change>, String> {
@@ -174,18 +181,16 @@ impl Request {
         let steps = steps(&self.options);
         let flags = ["active"].into_iter().chain(CONSUMER_SETTINGS.map(|(flag, _)| flag));
         let settings = flags.filter_map(|flag| Some((flag, self.options.get(flag)?.to_owned())));
-        let version = self.target.given_version;
+        let target = self.planner.target.clone().unwrap_or_default();
+        let ignored = target.ignore.into_iter().map(|entry| ("ignore", entry));
+        let version = target.given_version;
         let version = version.map(|version| ("kaas-version", version.as_str().to_owned()));
-        let arguments = step_flags(&steps).into_iter().chain(settings).chain(version);
+        let arguments =
+            step_flags(&steps).into_iter().chain(settings).chain(version).chain(ignored);
         let paths = paths.iter().map(|path| path_word(path));
         arguments.fold(
             format!("kaas-orrery plan {}", Vec::from_iter(paths).join(" ")),
             |command, (flag, value)| format!("{command} --{} {}", word(flag), word(value.trim())),
         )
     }
-}
-
-fn describe(error: ArgumentError) -> String {
-    let problems = error.problems.iter().map(|problem| tell(&problem.message));
-    problems.collect::<Vec<_>>().join(" ")
 }

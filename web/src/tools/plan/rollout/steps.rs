@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use orrery_analysis::plan::Forecast;
+use orrery_analysis::plan::Rollout;
 use orrery_measure::answer::Costs;
 use orrery_measure::plan::impact::{Amount, Impact};
 use orrery_measure::plan::{Load, Plan, PlanStep};
@@ -25,7 +25,7 @@ pub const METRICS: [Key; 5] = [
 
 #[derive(PartialEq, Properties)]
 pub struct StepTableProps {
-    pub forecast: Same<Forecast>,
+    pub forecast: Same<Rollout>,
     /// Those of its answer.
     pub costs: Costs,
 }
@@ -132,7 +132,7 @@ pub fn load_text(load: &[Load], broker: &str) -> String {
 
 #[derive(PartialEq, Properties)]
 pub struct ForecastProps {
-    pub forecast: Same<Forecast>,
+    pub forecast: Same<Rollout>,
     /// The brokers that are draining at the start.
     #[prop_or_default]
     pub draining: Vec<String>,

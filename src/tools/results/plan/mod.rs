@@ -1,18 +1,16 @@
 //! What a change of brokers will do.
 
+mod planner;
+
+use orrery_model::sim::{Reporting, complete};
 use std::sync::Arc;
 
 use orrery_analysis::evidence::coverage::Coverage;
-use orrery_analysis::guard::Contents;
 use orrery_analysis::ignore::{Ignore, Ignored};
 use orrery_analysis::judge::Gate;
 use orrery_analysis::plan as source;
-use orrery_analysis::plan::{
-    AnsweredRollout, KafkaPlanner, Order, Unavailable, VariantOutcome, Verdict,
-};
+use orrery_analysis::plan::{AnsweredRollout, Decision, Order, Unavailable, VariantOutcome};
 use orrery_analysis::redact::Redaction;
-use orrery_input::copy::Extras;
-use orrery_measure::arguments::ArgumentError;
 use orrery_measure::plan as played;
 use orrery_measure::plan::Change;
 use orrery_measure::plan::impact::Impact;
@@ -22,9 +20,9 @@ use orrery_model::kaas::movement::Move;
 use orrery_scenario::Flavor;
 use serde::Serialize;
 
+pub use self::planner::{Planned, Planner, Start};
 use crate::analyze::ignored;
-use crate::snapshot::accepted;
-use crate::{Answer, Error, Snapshot, keys, layout};
+use crate::{Answer, Error, Snapshot, keys};
 
 /// The options of [`plan`]. The defaults are those of the command.
 #[derive(Clone, Debug, Default)]
@@ -82,8 +80,8 @@ pub struct Forecast {
     pub answer: Answer,
     /// Whether the plan may begin at once, and is within its limits.
     pub gate: Gate,
-    /// `unknown` is not a go, and a `go` can have a condition, so test `gate`.
-    pub verdict: Verdict,
+    /// The result of the gate in the words of a restart.
+    pub verdict: PlanVerdict,
     /// Present with the option `ignore`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
@@ -101,6 +99,17 @@ pub struct Forecast {
     pub load: Vec<Load>,
     /// The impact of all steps on the consumers.
     pub bill: Impact,
+}
+
+/// What a plan decides. Both are null for a plan without a restart.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+#[serde(rename_all = "camelCase")]
+pub struct PlanVerdict {
+    /// Whether to go ahead, also if no condition was given.
+    pub decision: Option<Decision>,
+    /// The first line of the answer, in English.
+    pub decision_text: Option<String>,
 }
 
 /// The plan for kaas.
@@ -216,71 +225,37 @@ pub fn plan(snapshot: &Snapshot, changes: &Changes, options: PlanOptions) -> Res
 /// As for [`plan`].
 pub fn plan_with(
     snapshot: &Snapshot,
-    Changes(changes): &Changes,
+    changes: &Changes,
     options: PlanOptions,
     on_step: &dyn Fn(),
     inspect: impl FnOnce(&AnsweredRollout),
 ) -> Result<Plan, Error> {
-    let (extras, redact) = (snapshot.extras(), options.redact);
-    let mut ignore = options.ignore.unless_redacted(redact).map_err(Error::of("ignore"))?;
-    let assumptions = options.assumptions.ignoring(&mut ignore);
-    let (system, paths, mut planned) = match snapshot.contents() {
-        Contents::Volume(volume) => {
-            let assignment = accepted(volume, "files")?;
-            let mut redaction = redact.then(|| Redaction::of(&[&**volume]));
-            let planned = source::parse_changes(changes, &assignment).and_then(|changes| {
-                source::answered_rollout(
-                    volume,
-                    extras,
-                    &changes,
-                    &assumptions,
-                    &mut ignore,
-                    redaction.as_mut(),
-                    on_step,
-                )
-            });
-            let hidden = |error: ArgumentError| {
-                redaction.iter().fold(error, |error, names| names.refusal(error))
-            };
-            (Flavor::Kaas, options.paths, planned.map_err(hidden).map_err(Error::of("changes"))?)
-        }
-        Contents::Tables(tables) => {
-            let changes = json::parse(changes).map_err(Error::of("changes"))?;
-            let [tables] = ignore.filtered([&**tables]);
-            let planner = KafkaPlanner::of_copy(&tables, extras, &changes, &mut ignore)
-                .map_err(Error::of("changes"))?;
-            (
-                Flavor::Kafka,
-                Vec::new(),
-                planner
-                    .answered_rollout(&assumptions, redact, on_step)
-                    .map_err(Error::of("consumers"))?,
-            )
-        }
+    let planner = Planner::new(snapshot, options.ignore, options.paths, options.redact)?;
+    let volume = snapshot.evidence().volume();
+    let mut redaction = volume.filter(|_| options.redact).map(|volume| Redaction::of(&[volume]));
+    let planned = match complete(planner.plan(
+        changes,
+        options.assumptions,
+        redaction.as_mut(),
+        &Reporting(on_step),
+    )) {
+        Err(error) if volume.is_none() => return Err(Error::of("consumers")(error)),
+        planned => planned.unwrap_or_else(|error| Err(error.into())),
     };
-    planned.answer = ignore.noted(
-        planned
-            .answer
-            .at(Extras::target_of(&[extras], paths, ignore.texts()).unless_redacted(redact)),
-    );
+    let hidden = |error| redaction.iter().fold(error, |error, names| names.refusal(error));
+    let planned = planned.map_err(hidden).map_err(Error::of("changes"))?;
+    let (answer, Planned { plan: planned, system, ignore }) =
+        (planned.answer(options.lang), planned);
     inspect(&planned);
-    let is_damaged = snapshot
-        .evidence()
-        .volume()
-        .is_some_and(|volume| volume.gaps().iter().any(|gap| gap.is_damage()));
-    let (rollout, shown) = (planned.rollout.clone(), planned.rollout);
+    let is_damaged = volume.is_some_and(|volume| volume.gaps().iter().any(|gap| gap.is_damage()));
+    let rollout = planned.rollout;
     let forecast = Forecast {
-        answer: Answer::with_document(
-            planned.answer,
-            options.lang,
-            move |answer, layout, names| {
-                Box::new(
-                    layout::plan::blocks(answer, &shown, system, layout, names.first()).into_iter(),
-                )
-            },
-        ),
+        answer,
         gate: planned.gate.unwrap_or_else(|| without_conditions(is_damaged)),
-        verdict: rollout.verdict,
+        verdict: PlanVerdict {
+            decision: rollout.verdict.decision,
+            decision_text: rollout.verdict.decision.map(|_| planned.answer.first_line().text()),
+        },
         ignored: ignored(&ignore),
         groups: rollout.plan.groups,
         moved: rollout.plan.moved,

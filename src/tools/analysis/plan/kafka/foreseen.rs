@@ -1,7 +1,8 @@
-//! Assesses a plan for Apache Kafka.
+//! What a plan for Apache Kafka would harm, and the steps that carry it out.
 
+use crate::compose::{FACTS_MAX, Situation};
 use orrery_input::volume::RunningVersion;
-use orrery_measure::answer::{Election, Harm, System, counted, sentence, then};
+use orrery_measure::answer::{Election, System, counted, then};
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::collect::{Collect, grouped};
 use orrery_model::base::messages::Message;
@@ -13,12 +14,13 @@ use super::quorum::{QuorumLoss, VotersLeft};
 use super::{Action, KafkaPlanner, Prediction};
 use crate::evidence::replicas::{Partition, State};
 use crate::ignore::Field;
-use crate::plan::answer::{Assessment, Judged, Method};
 use crate::plan::decision::Outage;
 use crate::plan::facts::Facts;
+use crate::plan::judgement::{Assessment, Judged};
+use crate::plan::procedure::Method;
 use crate::problem::{Detail, Problem, Standing};
 use crate::remedy::Remedy;
-use crate::verdict::listing;
+use crate::wording::listing;
 use crate::wording::{listed, listed_partitions};
 use crate::{keys, registry};
 
@@ -68,26 +70,19 @@ impl KafkaPlanner<'_> {
             procedure,
         };
         let mut judged = assessment.judge();
-        let answer = &mut judged.answer;
+        let Situation { own: answer, coverage, .. } = &mut judged.situation;
         answer.notes.splice(..0, further_steps(&assessment.foreseen));
-        if !self.replicas.is_complete {
-            answer.limits.push(keys::TABLES_PLAN_OTHER_TOPICS.into());
-        }
-        let is_go = assessment.is_go();
-        if is_go
-            && self.controllers.is_some()
-            && self.quorum_loss.is_none()
-            && voters_left.is_none()
-        {
-            answer.reason = answer
-                .reason
-                .take()
-                .map(|reason| then(reason, keys::TABLES_PLAN_QUORUM_KEPT.into()));
-        }
-        match is_go {
-            true => answer.limits.extend_from_slice(&self.unseen),
-            false => answer.notes.extend_from_slice(&self.unseen),
-        }
+        answer.reason = prediction.reason().into_iter().chain(answer.reason.take()).reduce(then);
+        answer
+            .limits
+            .extend((!self.replicas.is_complete).then(|| keys::TABLES_PLAN_OTHER_TOPICS.into()));
+        let keeps_quorum =
+            self.controllers.is_some() && self.quorum_loss.is_none() && voters_left.is_none();
+        coverage.read.extend(
+            (keeps_quorum && assessment.is_go()).then(|| keys::TABLES_PLAN_QUORUM_KEPT.into()),
+        );
+        (if assessment.is_go() { &mut answer.limits } else { &mut answer.notes })
+            .extend_from_slice(&self.unseen);
         if assessment.can_proceed() && !facts.has_controller {
             let ids = listed(&self.replicas.dedicated_controllers);
             (answer.limits).extend(Message::new(keys::TABLES_PLAN_DEDICATED).naming("items", ids));
@@ -144,22 +139,18 @@ impl KafkaPlanner<'_> {
     /// Lost partitions come first, because their loss is permanent.
     fn foreseen(&self, prediction: &Prediction) -> Vec<Problem> {
         let plan = &prediction.plan;
-        let causes =
-            Vec::from_iter(prediction.causes.iter().map(|cause| {
-                Message::new(keys::TABLES_PLAN_CAUSE).with("cause", <&str>::from(cause))
-            }));
-        let outage = Outage::of(plan)
-            .map(|outage| outage.problem(plan, keys::TABLES_PLAN_REASON_OUTAGE, &causes));
+        let outage =
+            Outage::of(plan).map(|outage| outage.problem(plan, keys::TABLES_PLAN_REASON_OUTAGE));
         let unwritable = self.partitions(prediction.unwritable).map(|partitions| {
-            let effect = partitions.message(keys::TABLES_PLAN_UNWRITABLE);
-            let reason =
-                causes.iter().cloned().fold(keys::TABLES_PLAN_REASON_UNWRITABLE.into(), then);
-            Problem::of(registry::COMMITS_FAIL, Standing::Foreseen, sentence(effect.clone()))
-                .concluding((effect, reason))
-                .about([])
+            Problem::of(
+                registry::COMMITS_FAIL,
+                Standing::Foreseen,
+                partitions.message(keys::TABLES_PLAN_REASON_UNWRITABLE),
+            )
+            .headed(keys::TABLES_PLAN_UNWRITABLE)
+            .about([])
         });
-        let described = prediction.conclusion(&causes);
-        let [lost, offline, below] = STATES.map(|state| prediction.problems(state, &described));
+        let [lost, offline, below] = STATES.map(|state| prediction.problems(state));
         let others = [
             self.stranded(),
             self.quorum_loss.as_ref().map(QuorumLoss::problem),
@@ -195,8 +186,12 @@ impl KafkaPlanner<'_> {
             replicas.filter(|id| removed.contains(id)).count(),
         )?;
         Some(
-            Problem::of(registry::REPLICAS_LEFT, Standing::Risked, sentence(risk.clone()))
-                .concluding((risk, keys::TABLES_PLAN_REASON_STRANDED.into())),
+            Problem::of(
+                registry::REPLICAS_LEFT,
+                Standing::Risked,
+                keys::TABLES_PLAN_REASON_STRANDED,
+            )
+            .headed_by(risk),
         )
     }
 }
@@ -224,26 +219,32 @@ impl Prediction {
         })
     }
 
-    /// The conclusion about the topics that fare worst, and its reason.
-    fn conclusion(&self, causes: &[Message]) -> (Message, Message) {
+    /// The headline about the topics that fare worst.
+    fn headline(&self) -> Message {
         let (severity, topics) = self.worst();
         let key = match severity {
             FailureSeverity::Loss => keys::TABLES_PLAN_LOSS,
             FailureSeverity::Veto => keys::TABLES_PLAN_VETO,
             FailureSeverity::Condition | FailureSeverity::None => keys::TABLES_PLAN_CONDITION,
         };
+        Message::new(key)
+            .with("count", u32_of(topics.len()))
+            .with("items", first_few(&topics, SHOWN))
+    }
+
+    /// Why partitions fail, and whom that affects.
+    fn reason(&self) -> Option<Message> {
+        let causes = self
+            .causes
+            .iter()
+            .map(|cause| Message::new(keys::TABLES_PLAN_CAUSE).with("cause", <&str>::from(cause)));
         let readers = listing(keys::TABLES_PLAN_READERS, &self.readers)
             .unwrap_or(keys::TABLES_PLAN_NO_READERS.into());
-        (
-            Message::new(key)
-                .with("count", u32_of(topics.len()))
-                .with("items", first_few(&topics, SHOWN)),
-            causes.iter().cloned().rfold(readers, |rest, cause| then(cause, rest)),
-        )
+        causes.chain((self.worst().0 > FailureSeverity::None).then_some(readers)).reduce(then)
     }
 
     /// One problem for each step that leaves partitions in this state.
-    fn problems(&self, state: State, described: &(Message, Message)) -> Vec<Problem> {
+    fn problems(&self, state: State) -> Vec<Problem> {
         let kind = match state {
             State::Lost => registry::PARTITION_LOST,
             State::Offline => registry::PARTITION_OFFLINE,
@@ -261,7 +262,7 @@ impl Prediction {
                 )
                 .about_each(Field::Topic, topics),
             };
-            problem.concluding(described.clone()).detailed(Detail::OfStep)
+            problem.headed_by(self.headline()).detailed(Detail::OfStep)
         };
         self.failures(state).map(problem).collect()
     }
@@ -271,7 +272,7 @@ impl Prediction {
 fn further_steps(foreseen: &[Problem]) -> impl Iterator<Item = Message> {
     let of_steps = foreseen.iter().filter(|one| one.detail == Detail::OfStep);
     let by_kind = grouped(of_steps.map(|one| (one.kind.name, one.message.clone())));
-    by_kind.into_iter().flat_map(|(_, facts)| facts.into_iter().skip(Harm::FACTS_MAX))
+    by_kind.into_iter().flat_map(|(_, facts)| facts.into_iter().skip(FACTS_MAX))
 }
 
 /// Says which partitions a step makes unavailable.

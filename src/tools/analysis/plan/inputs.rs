@@ -1,8 +1,8 @@
-//! Assesses a plan for kaas.
+//! What a plan for kaas risks, and the steps that carry it out.
 
 use std::cell::LazyCell;
 
-use orrery_measure::answer::{Answer, Election, then};
+use orrery_measure::answer::{Election, then};
 use orrery_measure::plan::action::StepKind;
 use orrery_measure::plan::{Change, Plan, ShutdownMode};
 use orrery_model::base::cast::u32_of;
@@ -10,23 +10,21 @@ use orrery_model::base::collect::Collect;
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
 use orrery_model::protocol::version::Behaviour;
-use orrery_model::sim::Progress;
 
-use super::advice::scaled_to;
 use super::damage::Damage;
-use super::{Assessment, Judged, Method};
+use super::judgement::{Assessment, Judged};
+use super::procedure::{Method, scaled_to};
 use crate::detectors::kaas::names::upgrade_warning;
 use crate::evidence::version;
 use crate::ignore::Field;
 use crate::plan::decision::{Outage, has_only_restarts};
 use crate::plan::facts::{Facts, Proposal};
-use crate::plan::kaas::predict;
 use crate::plan::start::separation;
-use crate::plan::{Forecast, PlanOptions, PlanStart};
+use crate::plan::{PlanOptions, PlanStart};
 use crate::problem::{Problem, Standing};
 use crate::remedy::Remedy;
-use crate::verdict::{NAMES_MAX, listing};
 use crate::wording::listed;
+use crate::wording::listing;
 use crate::{keys, registry};
 
 /// What a plan for kaas is made from.
@@ -41,19 +39,7 @@ pub struct PlanInputs<'a> {
 }
 
 impl<'a> PlanInputs<'a> {
-    /// Like [`plan_with_progress`](crate::plan::plan_with_progress), with the answer.
-    pub async fn answered<P: Progress>(
-        &self,
-        progress: &P,
-    ) -> Result<(Forecast, Answer), P::Error> {
-        let groups = self.start.groups(self.options);
-        let (plan, facts) =
-            predict(self.start, &groups, self.changes, self.options, progress).await?;
-        let judged = self.judge(&plan, &facts);
-        Ok((judged.forecast(plan, &facts), judged.answer))
-    }
-
-    pub(in crate::plan) fn judge(&self, plan: &'a Plan, facts: &'a Facts) -> Judged {
+    pub(super) fn judge(&self, plan: &'a Plan, facts: &'a Facts) -> Judged {
         let (damaged, mut existing): (Vec<_>, Vec<_>) =
             self.start.problems.iter().partition(self.reads_damaged_file(plan, facts));
         let restarted = Vec::from_iter(facts.starts(plan).flat_map(|step| &step.brokers));
@@ -62,8 +48,7 @@ impl<'a> PlanInputs<'a> {
         };
         let cured = Vec::from_iter(existing.extract_if(.., is_cured));
         let (version, damage) = (self.start.version, Damage::of(&damaged, self.start.version));
-        let outage =
-            Outage::of(plan).map(|outage| outage.problem(plan, keys::PLAN_REASON_OUTAGE, &[]));
+        let outage = Outage::of(plan).map(|outage| outage.problem(plan, keys::PLAN_REASON_OUTAGE));
         let remedies =
             if outage.is_some() { vec![Remedy::KeepBrokerRunning] } else { damage.repairs() };
         let foreseen = outage
@@ -84,32 +69,12 @@ impl<'a> PlanInputs<'a> {
             version,
         };
         let mut judged = assessment.judge();
-        let answer = &mut judged.answer;
-        if assessment.is_go() && !assessment.has_open_risk() && !self.start.accepted.is_empty() {
-            let conclusion = vec![answer.conclusion.clone()];
-            answer.conclusion = Message::new(keys::PLAN_ANSWER_ACCEPTED).with("rest", conclusion);
-        }
+        let answer = &mut judged.situation.own;
         let repair = |one: &&Problem| then(one.message.clone(), keys::PLAN_REPAIRS.into());
         answer.limits.extend(cured.iter().map(repair));
-        // The steps of a plan that can proceed guard the offsets.
-        if (plan.unserved() > 0 || plan.moves > 0 && !facts.exposed.is_empty())
-            && !assessment.can_proceed()
-            && damage.offsets.is_empty()
-        {
-            answer
-                .notes
-                .push(version.select(Behaviour::LoadsOnUse, keys::PLAN_OFFSETS_CAN_BE_LOST));
-        }
-        // Such a release keeps the offsets in most moves, so the risk needs its reason even if a hold is the conclusion.
-        if !assessment.is_go() && !facts.exposed.is_empty() && version.surely(Behaviour::LoadsOnUse)
-        {
-            answer.limits.extend(facts.risk.clone());
-        }
-        if plan.bill.recovery_seconds > 0 {
-            let list =
-                if assessment.can_proceed() { &mut answer.limits } else { &mut answer.notes };
-            list.push(keys::PLAN_RECOVERY_OMITS.into());
-        }
+        answer
+            .notes
+            .extend((plan.bill.recovery_seconds > 0).then(|| keys::PLAN_RECOVERY_OMITS.into()));
         if plan.moves > 0 && (facts.proposal.as_ref()).is_some_and(Proposal::changes_offsets) {
             answer.limits.push(keys::ONLY_EARLY_COMMIT_TRIED.into());
         }
@@ -128,87 +93,69 @@ impl<'a> PlanInputs<'a> {
         judged
     }
 
-    /// The groups that can lose offsets in a move. It passes if all of them are stopped.
-    fn risks(&self, plan: &Plan, facts: &Facts) -> Vec<Problem> {
-        // No file shows the commits that kaas fails to store. A release that refuses them has none to lose.
-        let refuses = self.start.version.surely(Behaviour::WritesFirst);
-        let unstored = self
-            .start
-            .problems
-            .iter()
-            .filter(|one| one.kind.is_like(registry::GROUP_ID_IS_A_PATH))
-            .filter(|one| !refuses || one.kind != registry::GROUP_ID_TOO_LONG);
-        let ids = Vec::from_iter(unstored.clone().filter_map(Problem::group).into_set());
-        let fact = listing(keys::PLAN_UNSTORED, &ids).filter(|_| plan.moves > 0);
-        let mut all = Vec::from_iter(
-            unstored
-                .filter_map(|one| Some(Problem::of(one.kind, Standing::Changed, fact.clone()?))),
+    /// The one list of groups that the conclusion counts, the first step stops and `--ignore` accepts.
+    pub(super) fn find_groups_at_risk(&self, plan: &Plan, facts: &mut Facts) {
+        let start = self.start;
+        let is_open = |id: &&str| !start.accepted.contains(*id);
+        let may_commit = |id: &&str| start.committing.as_ref().is_none_or(|ids| ids.contains(*id));
+        let exposed = facts.exposed.iter().map(String::as_str);
+        // No file shows the commits that kaas fails to store.
+        let unseen = Vec::from_iter(
+            self.unstored()
+                .filter_map(Problem::group)
+                .filter(|id| is_open(id) && !facts.exposed.is_empty()),
         );
-
-        let unseen = ids
-            .iter()
-            .copied()
-            .filter(|id| !self.start.accepted.contains(*id) && !facts.exposed.is_empty());
-        let running = self.awaited(plan, facts).chain(unseen).into_set();
-        // With the user's own command, any running group may move.
-        let exposed =
-            match facts.exposed.is_empty() {
-                true => Vec::from_iter(running.iter().copied().filter(|_| {
-                    facts.proposal.is_none() && !self.procedure(plan, facts).is_empty()
-                })),
-                false => facts.exposed.iter().map(String::as_str).collect(),
-            };
-        let count = u32_of(exposed.len());
-        let key = if count > plan.touched {
-            keys::PLAN_HARM_EXPOSED_FURTHER
-        } else {
-            keys::PLAN_HARM_EXPOSED
-        };
-        let (Some(risk), Some(fact), Some(named)) = (
-            facts.risk.clone(),
-            listing(key, &exposed),
-            listing(keys::PLAN_ANSWER_EXPOSED, &exposed),
-        ) else {
-            return all;
-        };
-        let reason = plan.bill.killed_controller().into_iter().fold(risk, then);
-        let (standing, described) = if running.is_empty() {
-            (
-                Standing::Changed,
-                (
-                    Message::new(keys::PLAN_ANSWER_STOPPED).with("count", count),
-                    then(keys::PLAN_REASON_STOPPED.into(), reason),
-                ),
-            )
-        } else {
-            let is_all = count == plan.groups && exposed.len() > NAMES_MAX;
-            let headline = if is_all {
-                Message::new(keys::PLAN_ANSWER_ALL_EXPOSED).with("count", count)
-            } else {
-                named
-            };
-            (
-                Standing::Risked,
-                (listing(keys::PLAN_ANSWER_UNSTORED, &ids).unwrap_or(headline), reason),
-            )
-        };
-        all.push(
-            Problem::of(registry::OFFSETS_AT_RISK, standing, fact)
-                .concluding(described)
-                .about_each(Field::Group, running),
-        );
-        all
+        // `guard` cannot tell which groups the user's own command moves.
+        let is_own = self.has_own_command(plan, facts)
+            && facts.proposal.is_none()
+            && has_procedure(plan, facts);
+        let others = start.cluster.groups.keys().map(|id| &**id).filter(|id| is_own && is_open(id));
+        let all = exposed.chain(others).into_set();
+        let is_any_running = !unseen.is_empty() || all.iter().any(may_commit);
+        if is_any_running || !facts.exposed.is_empty() {
+            facts.at_risk =
+                Vec::from_iter(all.into_iter().chain(unseen).map(str::to_owned).into_set());
+        }
+        facts.is_any_running = is_any_running;
     }
 
-    /// The committing groups that `guard` will wait for.
-    fn awaited<'f>(&'f self, plan: &Plan, facts: &'f Facts) -> impl Iterator<Item = &'f str> {
-        let (start, is_own) = (self.start, self.has_own_command(plan, facts));
-        let others = start.cluster.groups.keys().filter(move |id| {
-            is_own
-                && !start.accepted.contains(*id)
-                && (start.committing.as_ref()).is_none_or(|ids| ids.contains(&***id))
-        });
-        (facts.committing.iter().map(String::as_str)).chain(others.map(|id| &**id))
+    /// The groups whose commits kaas confirms without storing them. A release that refuses them has none to lose.
+    fn unstored(&self) -> impl Iterator<Item = &Problem> + Clone {
+        let refuses = self.start.version.surely(Behaviour::WritesFirst);
+        let all =
+            self.start.problems.iter().filter(|one| one.kind.is_like(registry::GROUP_ID_IS_A_PATH));
+        all.filter(move |one| !refuses || one.kind != registry::GROUP_ID_TOO_LONG)
+    }
+
+    /// That groups can lose offsets in a move. It passes if all of them are stopped.
+    fn risks(&self, plan: &Plan, facts: &Facts) -> Vec<Problem> {
+        let ids = Vec::from_iter(self.unstored().filter_map(Problem::group).into_set());
+        let fact = listing(keys::PLAN_UNSTORED, &ids).filter(|_| plan.moves > 0);
+        let mut all = Vec::from_iter(
+            self.unstored()
+                .filter_map(|one| Some(Problem::of(one.kind, Standing::Changed, fact.clone()?))),
+        );
+        if let Some(risk) = facts.risk.clone().filter(|_| !facts.at_risk.is_empty()) {
+            let (standing, stopped) = match facts.is_any_running {
+                true => (Standing::Risked, None),
+                false => (Standing::Changed, Some(keys::PLAN_REASON_STOPPED.into())),
+            };
+            let count = u32_of(facts.at_risk.len());
+            let key = if count >= plan.groups && count > 1 {
+                keys::PLAN_ANSWER_ALL_EXPOSED
+            } else {
+                keys::PLAN_ANSWER_EXPOSED
+            };
+            let has_further = count > plan.touched && !self.has_own_command(plan, facts);
+            let mut problem = Problem::of(registry::OFFSETS_AT_RISK, standing, risk)
+                .followed_by(has_further.then(|| keys::PLAN_REASON_FURTHER.into()))
+                .followed_by(stopped)
+                .headed_by(Message::new(key).with("count", count))
+                .about_each(Field::Group, facts.at_risk.iter().filter(|_| facts.is_any_running));
+            problem.groups.clone_from(&facts.at_risk);
+            all.push(problem);
+        }
+        all
     }
 
     /// Whether the user's own command makes the changes. `guard` cannot tell which groups that moves.
@@ -238,7 +185,7 @@ impl<'a> PlanInputs<'a> {
     }
 
     fn procedure(&self, plan: &'a Plan, facts: &'a Facts) -> Vec<Remedy<'a>> {
-        if plan.moves == 0 && !facts.has_restart && scaled_to(plan, facts).is_none() {
+        if !has_procedure(plan, facts) {
             return Vec::new();
         }
         let (is_own, version) = (self.has_own_command(plan, facts), self.start.version);
@@ -257,14 +204,14 @@ impl<'a> PlanInputs<'a> {
         let adds_broker = facts.step_kinds.iter().any(|kind| matches!(kind, StepKind::Add));
         let steps =
             [step].into_iter().chain(adds_broker.then_some(Remedy::CheckCertificate(version)));
-        if facts.exposed.is_empty() && self.awaited(plan, facts).next().is_none() {
+        if facts.at_risk.is_empty() {
             let is_loaded = plan.has_one_broker() && version.surely(Behaviour::LoadsOnUse);
             let join = (plan.moves > 0 && !is_loaded).then_some(Remedy::LoadOffsets(version));
             return steps.chain(join).collect();
         }
-        let stop = match is_own {
+        let stop = match is_own && self.start.accepted.is_empty() {
             true => Remedy::StopAllConsumers,
-            false => Remedy::StopConsumers(&facts.exposed),
+            false => Remedy::StopConsumers(&facts.at_risk),
         };
         [stop]
             .into_iter()
@@ -274,12 +221,18 @@ impl<'a> PlanInputs<'a> {
     }
 }
 
+fn has_procedure(plan: &Plan, facts: &Facts) -> bool {
+    plan.moves > 0 || facts.has_restart || scaled_to(plan, facts).is_some()
+}
+
 /// The groups that can end up on another broker than a transactional id that commits for them. Stopping them does not prevent that.
 fn separations(facts: &Facts) -> Option<Problem> {
     let pairs =
         facts.separated.iter().map(|(id, group)| format!("{} ({})", quoted(group), quoted(id)));
     let fact = Message::new(keys::PLAN_SEPARATED).naming("items", listed(pairs))?;
     let problem = Problem::of(registry::TRANSACTION_GROUP_ELSEWHERE, Standing::Risked, fact);
-    let described = (keys::PLAN_ANSWER_SEPARATED.into(), keys::PLAN_REASON_SEPARATED.into());
-    Some(problem.concluding(described).about(facts.separated.iter().map(separation)))
+    let problem = problem
+        .headed(keys::PLAN_ANSWER_SEPARATED)
+        .followed_by(Some(keys::PLAN_REASON_SEPARATED.into()));
+    Some(problem.about(facts.separated.iter().map(separation)))
 }

@@ -3,17 +3,17 @@
 use orrery_measure::answer::{Amount, Costs, Metric};
 use orrery_measure::plan::impact;
 
-use super::Assessment;
+use super::judgement::Assessment;
 use crate::keys;
 
 impl Assessment<'_> {
-    /// Shows the figures that the conclusion does not state, unless nothing moves.
+    /// Shows the figures, unless nothing moves.
     pub(super) fn costs(&self) -> Costs {
         let (mut costs, plan, impact) = (Costs::default(), self.plan, &self.plan.bill);
         let has_effect = plan.moves > 0 || impact.rebalances > 0;
         let recovery = impact.recovery_seconds.saturating_mul(1_000);
         let recovery = known(recovery, self.has_all_times, Amount::time);
-        let shows_recovery = has_effect && !self.states_recovery() && !recovery.is_zero();
+        let shows_recovery = has_effect && !recovery.is_zero();
         costs.record(shows_recovery, Metric::LongestRecovery, [recovery]);
         let count = |count: u32| [known(count.into(), self.has_all_groups, Amount::count)];
         // No group can move in a cluster of one broker.

@@ -4,7 +4,6 @@ use orrery_input::volume::RunningVersion;
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::collect::Collect;
 use orrery_model::base::json::quoted;
-use orrery_model::base::messages::Message;
 use orrery_model::base::names::first_few;
 use orrery_model::protocol::version::Behaviour;
 
@@ -12,9 +11,7 @@ use crate::keys;
 use crate::problem::{Problem, Standing};
 use crate::registry::OFFSETS_FILE_REFUSED;
 use crate::remedy::{OffsetsRepair, Remedy};
-use crate::verdict::NAMES_MAX;
-
-const NAMES_SHOWN: usize = 2;
+use crate::wording::NAMES_MAX;
 
 pub(super) struct Damage {
     /// The groups whose offsets a new coordinator would not load.
@@ -48,36 +45,20 @@ impl Damage {
     /// What the plan would make of one of the problems. Its sentences name all groups or brokers.
     pub fn foreseen(&self, problem: &Problem) -> Option<Problem> {
         let ids = Vec::from_iter(self.offsets.iter().take(NAMES_MAX + 1).map(|(id, _)| quoted(id)));
-        let (fact, described) = if problem.kind.has_unloadable_offsets() {
-            let counted = |key, shown| {
-                Message::new(key)
-                    .with("count", u32_of(self.offsets.len()))
-                    .with("items", first_few(&ids, shown))
-                    .with("state", if self.is_silent { "silent" } else { "refused" })
-            };
-            (
-                counted(keys::PLAN_HARM_DAMAGED, NAMES_MAX),
-                (
-                    counted(keys::PLAN_ANSWER_OFFSETS, NAMES_SHOWN),
-                    counted(keys::PLAN_REASON_OFFSETS, 0),
-                ),
-            )
-        } else {
-            let named =
-                |key, shown| Message::new(key).naming("items", first_few(&self.brokers, shown));
-            (
-                named(keys::PLAN_HARM_PRODUCER_IDS, NAMES_MAX)?,
-                (
-                    named(keys::PLAN_ANSWER_PRODUCER_IDS, NAMES_SHOWN)?,
-                    keys::PLAN_REASON_PRODUCER_IDS.into(),
-                ),
-            )
-        };
-        Some(
-            Problem::of(problem.kind, Standing::Foreseen, fact)
-                .concluding(described)
-                .about(problem.subjects()),
-        )
+        let problem = Problem::of(problem.kind, Standing::Foreseen, keys::PLAN_REASON_OFFSETS)
+            .about(problem.subjects());
+        Some(match problem.kind.has_unloadable_offsets() {
+            true => problem
+                .with("count", u32_of(self.offsets.len()))
+                .with("items", first_few(&ids, NAMES_MAX))
+                .with("state", if self.is_silent { "silent" } else { "refused" })
+                .headed(keys::PLAN_ANSWER_OFFSETS),
+            false if self.brokers.is_empty() => return None,
+            false => problem
+                .worded(keys::PLAN_REASON_PRODUCER_IDS)
+                .with("items", first_few(&self.brokers, NAMES_MAX))
+                .headed(keys::PLAN_ANSWER_PRODUCER_IDS),
+        })
     }
 
     pub fn repairs(&self) -> Vec<Remedy<'_>> {

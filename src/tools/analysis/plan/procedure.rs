@@ -13,7 +13,7 @@ use crate::registry;
 use crate::remedy::Remedy;
 
 /// How the brokers of a plan are restarted.
-pub(in crate::plan) enum Method {
+pub(super) enum Method {
     DeletePods,
     /// With the user's own command.
     Own {
@@ -26,7 +26,7 @@ pub(in crate::plan) enum Method {
 
 impl<'a> Remedy<'a> {
     /// The step that makes the changes, unless all of them are restarts.
-    pub(in crate::plan) fn change(plan: &Plan, facts: &Facts, has_stateful_set: bool) -> Self {
+    pub(super) fn change(plan: &Plan, facts: &Facts, has_stateful_set: bool) -> Self {
         let absent = taken_out_of_service(plan).filter(|_| !facts.hides_brokers);
         let voters = facts.stopped_controllers.iter().copied().map(controllers::subject);
         let accepts = absent.chain(voters).map(|one| one.entry()).collect();
@@ -45,7 +45,7 @@ impl<'a> Remedy<'a> {
     }
 
     /// The step for a plan that has only restarts.
-    pub(in crate::plan) fn restart(plan: &'a Plan, facts: &Facts, method: Method) -> Self {
+    pub(super) fn restart(plan: &'a Plan, facts: &Facts, method: Method) -> Self {
         let started = || facts.starts(plan).map(|step| &step.brokers);
         let batches = match facts.hides_brokers {
             true => vec![vec![None]],
@@ -69,7 +69,7 @@ impl<'a> Remedy<'a> {
     }
 
     /// Whether the step is a reassignment, or the alternative to one.
-    pub(in crate::plan) const fn changes_replication(&self) -> bool {
+    pub(super) const fn changes_replication(&self) -> bool {
         matches!(
             self,
             Self::AddReplicas

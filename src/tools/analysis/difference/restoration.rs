@@ -3,14 +3,13 @@
 use std::fmt::Display;
 
 use orrery_input::tables::UNNAMED_GROUP;
-use orrery_measure::answer::{Answer, Command, ResetTo, Step};
-use orrery_model::base::cast::u32_of;
+use orrery_measure::answer::{Command, ResetTo, Step};
 use orrery_model::base::collect::{Collect, grouped};
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::{Key, Message};
 
+use crate::difference::Request;
 use crate::difference::restore::{LeftOut, Obstacle, Restore, SCRIPT, UNCLEARED};
-use crate::difference::{Judgement, Request};
 use crate::keys;
 use crate::remedy::{Files, Restoration};
 use crate::wording::listed;
@@ -56,25 +55,6 @@ pub fn steps(restore: &Restore, request: &Request, has_changed_pods: bool) -> Ve
     restoration.steps()
 }
 
-/// Puts what was written in front of an answer. There is a `judgement` only if that is not the whole restore.
-pub fn written(
-    answer: Answer,
-    restore: &Restore,
-    directory: &str,
-    judgement: Option<&Judgement>,
-) -> Answer {
-    let written = Message::new(keys::DIFF_RESTORE_WRITTEN)
-        .with("count", u32_of(restore.group_count()))
-        .with("path", directory);
-    let mut answer = answer.led_by(written);
-    answer.urgency = None;
-    let Some(Judgement { gate, .. }) = judgement else {
-        return answer;
-    };
-    answer.limits.splice(..0, gate.reasons.iter().cloned());
-    answer.gated(gate.status, None)
-}
-
 /// How to restore the groups that are not cleared. Neither a redacted answer nor the page, which asks for times, has files for that.
 pub fn choice(request: &Request) -> Option<Message> {
     let directory = request.restore_directory.as_deref();
@@ -82,7 +62,7 @@ pub fn choice(request: &Request) -> Option<Message> {
         format!("{}/{UNCLEARED}/{SCRIPT}", directory.unwrap_or("DIR").trim_end_matches('/'));
     let choice = Message::new(keys::WORSE_NOT_CLEARED_CHOICE)
         .with("written", u32::from(directory.is_some()));
-    (!request.asks_for_times && !request.is_redacted).then(|| choice.with("path", script))
+    (!request.is_redacted).then(|| choice.with("path", script))
 }
 
 /// The offsets that the steps do not restore.
