@@ -28,7 +28,7 @@ test("the commands print their verdict and exit with its code", () => {
     ["runbook Broker: Not coordinator", 0],
     ["runbook group-full --lang zh", 0],
     ["runbook consumer leaks memory with large compressed messages", 0],
-    ["runbook disk full", 1],
+    ["runbook banana bread", 1],
     ["drill", 0],
     ["drill 1 --inspect all", 0],
     ["drill 1 --cause poll-timeout --fix smaller-batches --lang zh", 1],

@@ -101,6 +101,7 @@ pub enum Command {
     },
     /// Waits until the group has no members, deletes it, and commits the offsets of the user's file.
     ReplaceGroup(Name),
+    DeleteGroup,
     /// Deletes the offsets that a group has in one topic.
     DeleteOffsets,
     ListReassignments,
@@ -411,6 +412,10 @@ impl Command {
                     run("--delete"),
                     run(&format!("--reset-offsets --from-file {csv} --execute"))
                 )
+            }
+            Self::DeleteGroup => {
+                let group = shell.variable(Variable::Group);
+                shell.tool("kafka-consumer-groups", &format!("--delete --group={group}"))
             }
             Self::DeleteOffsets => {
                 let [group, topic] =

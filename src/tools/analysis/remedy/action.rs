@@ -80,6 +80,8 @@ pub enum Action {
     ReplaceGroup,
     /// Prints its offsets file on kaas.
     PrintOffsets,
+    /// Deletes it with all its offsets.
+    DeleteGroup,
     /// Deletes its offsets of one topic.
     DeleteOffsets,
     /// Restarts the coordinator of the problem's group under `guard`.
@@ -146,6 +148,7 @@ impl Action {
             }
             Self::ReplaceGroup => Command::ReplaceGroup(group),
             Self::PrintOffsets => Command::PrintOffsets(group),
+            Self::DeleteGroup => Command::DeleteGroup,
             Self::DeleteOffsets => Command::DeleteOffsets,
         })
     }

@@ -1,5 +1,7 @@
 //! The entries, each made from a cause, a lesson, an alert, a task, a kind of problem or one of Kafka's errors.
 
+use orrery_model::base::collect::Collect;
+use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
 use orrery_analysis::registry::{self, Kind, RequiredInput};
@@ -151,6 +153,13 @@ impl RunbookEntry {
         let hints = variables(&steps, &target).into_iter().chain(lesson);
         blocks.extend(apart(hints.map(|hint| prose(layout.say(hint), Some(Style::Dim)))));
         blocks
+    }
+
+    /// The texts that lead to it in lower case: its errors, and the messages from which `diagnose` tells its cause.
+    pub(super) fn error_texts(&self) -> BTreeSet<String> {
+        let cause = if let Source::Cause(cause) = self.source { Some(cause) } else { None };
+        let stated = cause.into_iter().flat_map(Cause::stated_texts);
+        self.errors.iter().copied().chain(stated).map(str::to_lowercase).into_set()
     }
 
     /// Leaves out the steps that are only for Kafka.

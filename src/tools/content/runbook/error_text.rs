@@ -26,8 +26,7 @@ pub(super) fn lookup(
     let may_be_part = is_code || query.split_whitespace().count() >= PART_WORDS_MIN;
     let mut query = query.to_lowercase();
     let has_error = |entry: &RunbookEntry| {
-        let mut texts = entry.errors.iter().map(|text| text.to_lowercase());
-        texts.any(|text| {
+        entry.error_texts().into_iter().any(|text| {
             query.contains(&text)
                 || may_be_part && (text.contains(&query) || text.replace('_', " ").contains(&query))
         })
@@ -97,13 +96,14 @@ pub(super) fn rest(query: &str, entries: &[RunbookEntry]) -> String {
 impl RunbookEntry {
     /// How many of its error texts occur in a lowercase text.
     fn errors_in(&self, text: &str) -> usize {
-        self.errors.iter().filter(|error| text.contains(&error.to_lowercase())).count()
+        self.error_texts().iter().filter(|error| text.contains(*error)).count()
     }
 
     /// Whether the entry or its lesson has every word of a lowercase query, in any inflection.
     fn has_words(&self, query: &str, locale: Locale) -> bool {
         let mut texts: Vec<&str> = vec![&self.title, &self.explanation];
-        texts.extend(self.errors.iter().copied());
+        let errors = self.error_texts();
+        texts.extend(errors.iter().map(String::as_str));
         let steps = paragraphs(&self.steps(None), locale);
         texts.extend(steps.iter().map(String::as_str));
         if let Some(lesson) = self.lesson.and_then(crate::lesson) {

@@ -79,7 +79,8 @@ pub(super) fn rank(question: &str, system: Option<System>) -> Ranking {
     let is_word = units.len() == 1 && question.chars().all(char::is_alphabetic);
     let units = Vec::from_iter(units.into_iter().map(|unit| index.corrected(unit, is_word)));
     let words = terms::words_of(&units);
-    if !index.understands(&words, question) {
+    let is_understood = index.understands(&words, question);
+    if !is_understood && !is_of_field(&words, question) {
         return Ranking::default();
     }
     let terms = words.concat().join(" ");
@@ -116,7 +117,9 @@ pub(super) fn rank(question: &str, system: Option<System>) -> Ranking {
     }
     let share = COVERED_MIN * if question.contains(is_chinese) { CHINESE_FACTOR } else { 1.0 };
     let is_guess = best.first().is_some_and(|(_, first)| {
-        f32::midpoint(covered(&weights, &first.summary), first.covered_by_line(&weights)) < share
+        !is_understood
+            || f32::midpoint(covered(&weights, &first.summary), first.covered_by_line(&weights))
+                < share
     });
     let closest = best.first().map_or(0.0, |(_, first)| first.covered_by_line(&weights));
     Ranking {
@@ -249,17 +252,21 @@ impl Index {
     }
 
     /// Whether one entry has all words of the question, or three of them in its summary. Two suffice if the
-    /// question names a system or one of their concepts.
+    /// question [is of the field](is_of_field).
     fn understands(&self, words: &[Word], question: &str) -> bool {
-        let is_of_field = words.iter().flatten().any(|term| is_of_kafka(term))
-            || ["kafka", "kaas"].iter().any(|name| question.to_lowercase().contains(name));
-        let least = if is_of_field { 2 } else { 3 };
+        let least = if is_of_field(words, question) { 2 } else { 3 };
         self.entries.iter().any(|entry| {
             let shared = words.iter().filter(|word| has(&entry.summary, word));
             shared.count() >= least
                 || words.iter().all(|word| has(&entry.summary, word) || has(&entry.text, word))
         })
     }
+}
+
+/// Whether the question names a system or one of their concepts.
+fn is_of_field(words: &[Word], question: &str) -> bool {
+    words.iter().flatten().any(|term| is_of_kafka(term))
+        || ["kafka", "kaas"].iter().any(|name| question.to_lowercase().contains(name))
 }
 
 /// See [`Index::vocabulary`].

@@ -1,8 +1,8 @@
 //! The steps of the entries that no answer has: tasks on a group, kaas' alerts and lessons.
 
 use orrery_analysis::remedy::Action::{
-    DeleteOffsets, ExportGroup, Group, Members, Nothing, PlanRestart, PrintOffsets, Reset,
-    Snapshot, SnapshotOfKafka,
+    DeleteGroup, DeleteOffsets, ExportGroup, Group, Members, Nothing, PlanRestart, PrintOffsets,
+    Reset, Snapshot, SnapshotOfKafka,
 };
 use orrery_analysis::remedy::Operation::{Follow, Or, Run, Say};
 use orrery_analysis::remedy::{Procedure, shared, steps_of};
@@ -117,6 +117,42 @@ pub(super) const TASKS: &[Task] = &[
                 Run(REMOVE_OFFSETS_CHECK, PrintOffsets),
             ],
         },
+    },
+    Task {
+        id: "delete-group",
+        title: DELETE_GROUP_TITLE,
+        explanation: DELETE_GROUP_EXPLANATION,
+        remedy: Remedy::BySystem {
+            kafka: &[
+                Run(DELETE_GROUP_UNUSED, Members),
+                Run(TASK_SAVE, SnapshotOfKafka),
+                Run(DELETE_GROUP, DeleteGroup),
+            ],
+            kaas: &[
+                Run(DELETE_GROUP_UNUSED, Members),
+                Run(TASK_SAVE, Snapshot),
+                Run(DELETE_GROUP, DeleteGroup),
+                Say(DELETE_GROUP_NEW_ID),
+            ],
+        },
+    },
+    Task {
+        id: "group-state-dead",
+        title: STATE_DEAD_TITLE,
+        explanation: STATE_DEAD_EXPLANATION,
+        remedy: Remedy::Same(&[Run(STATE_DEAD_CHECK, Group(" --state")), Say(STATE_DEAD_OFFSETS)]),
+    },
+    Task {
+        id: "first-poll-delay",
+        title: FIRST_POLL_TITLE,
+        explanation: FIRST_POLL_EXPLANATION,
+        remedy: Remedy::Same(&[Say(FIRST_POLL_LOOP), Say(FIRST_POLL_TESTS)]),
+    },
+    Task {
+        id: "group-not-listed",
+        title: NOT_LISTED_TITLE,
+        explanation: NOT_LISTED_EXPLANATION,
+        remedy: Remedy::Same(&[Run(NOT_LISTED_CHECK, Group("")), Say(NOT_LISTED_COMMIT)]),
     },
     Task {
         id: "lag-of-one",

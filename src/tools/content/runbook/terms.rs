@@ -18,6 +18,8 @@ const STOP_CHARACTERS: &str = "的了吗呢啊我你请怎么什为何如是";
 
 /// The stems that deny the next word.
 const NEGATIONS: [&str; 6] = ["not", "no", "never", "cannot", "without", "longer"];
+/// Denials as they are typed without an apostrophe.
+const DENIALS: [&str; 7] = ["arent", "cant", "didnt", "doesnt", "dont", "isnt", "wont"];
 /// The stems of states whose denial is the opposite case, and shares nothing with them.
 const STATES: [&str; 5] = ["aliv", "healthi", "readi", "stabl", "sync"];
 /// The words that only a question about kaas has, and the same for Apache Kafka.
@@ -137,7 +139,12 @@ impl Stems {
                 stem
             })
         };
-        spaced(text).split_ascii_whitespace().filter_map(stem).collect()
+        let text = spaced(text);
+        let words = text.split_ascii_whitespace();
+        words
+            .map(|word| if DENIALS.contains(&word) { "not" } else { word })
+            .filter_map(stem)
+            .collect()
     }
 }
 

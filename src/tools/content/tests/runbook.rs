@@ -172,7 +172,6 @@ fn no_entry_resets_some_partitions_on_kaas_without_a_warning() {
 #[test]
 fn text_about_something_else_finds_nothing() {
     for text in [
-        "disk full",
         "xyzzy",
         "__proto__",
         "the",

@@ -68,6 +68,38 @@ fn the_opposite_case_does_not_lead() {
 }
 
 #[test]
+fn everyday_words_find_their_entry() {
+    for (query, id) in [
+        ("one of my pods gets no partitions", "one-consumer-per-partition"),
+        (
+            "after the deploy the app started reading from the beginning",
+            "move-offsets-to-new-group",
+        ),
+        ("disk full", "kaas-assignment-file-write-failing"),
+        ("cant connect to kafka", "broker-unreachable"),
+        ("customers got the same email twice", "resuming-from-a-commit"),
+    ] {
+        assert_eq!(first_three(query)[0], id, "{query}");
+    }
+}
+
+#[test]
+fn a_question_that_shares_only_a_concept_with_the_entries_gets_a_guess() {
+    let found = search_runbook("zebra offsets", Locale::English);
+    assert!(found.is_guess && !found.entries.is_empty());
+}
+
+#[test]
+fn each_message_that_states_a_cause_finds_its_entry() {
+    let causes = orrery_diagnose::incident::Cause::ALL.iter();
+    let texts = Vec::from_iter(
+        causes.flat_map(|cause| cause.stated_texts().map(|text| (text.to_owned(), cause.id()))),
+    );
+    assert!(texts.len() > 40);
+    assert_found(texts);
+}
+
+#[test]
 fn an_entry_of_the_other_system_does_not_lead() {
     for (query, other) in [
         ("kafka broker pod is not ready", System::Kaas),

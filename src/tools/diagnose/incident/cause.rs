@@ -9,7 +9,7 @@ use strum::{IntoStaticStr, VariantArray};
 
 use super::Facts;
 use super::advice::about;
-use super::catalogue::{confirmation, entry};
+use super::catalogue::{STATEMENTS, confirmation, entry};
 
 /// The root cause of an incident. Up to `DuplicateMemberId`, the commonest come first.
 #[derive(
@@ -143,6 +143,12 @@ impl Cause {
     #[must_use]
     pub const fn error_texts(self) -> &'static [&'static str] {
         entry(self).error_texts
+    }
+
+    /// The messages that state it, or one of its cases.
+    pub fn stated_texts(self) -> impl Iterator<Item = &'static str> {
+        let own = STATEMENTS.iter().filter(move |one| one.case.cause == self);
+        own.flat_map(|one| orrery_input::log::texts_of(one.kind))
     }
 
     /// Its row in the registry.

@@ -57,7 +57,7 @@ pub use self::timestamp::DAY_MS;
 pub use self::timestamp::Timestamp;
 pub(crate) use self::timestamp::month;
 pub use self::unknown::Tally;
-pub use self::vocabulary::patterns;
+pub use self::vocabulary::{patterns, texts_of};
 pub use super::settings::{Setting, Settings};
 
 /// Whether the first megabyte of a text has a known log message or a group setting.

@@ -5,6 +5,14 @@ use std::sync::LazyLock;
 use super::pattern::{Position, WriterCheck};
 use super::{Kind, Level, Pattern, Program, Signal, kafka_errors};
 
+/// The longest fixed part of each message of a kind.
+pub fn texts_of(kind: super::Kind) -> impl Iterator<Item = &'static str> {
+    let own = patterns().iter().filter(move |pattern| pattern.kind == Some(kind));
+    own.filter_map(|pattern| {
+        pattern.text.split(['*', '{', '}', '$', '…']).map(str::trim).max_by_key(|part| part.len())
+    })
+}
+
 /// The known messages. The first that matches a line applies.
 #[must_use]
 pub fn patterns() -> &'static [Pattern] {

@@ -219,11 +219,18 @@ async function wholeRunbook(rehearsal) {
       await rehearsal.countWithoutSteps();
       await rehearsal.stop();
     }
-    const isDeletion = command.includes("--delete-offsets");
+    const isDeletion = /^kafka-consumer-groups.* --delete/.test(command);
     if (isDeletion) await rehearsal.stop();
     assert.doesNotMatch(await rehearsal.runPrinted(command, variables), /^Error/m);
     if (isReset) await rehearsal.expectAllRead();
-    if (isDeletion) assert.deepEqual(await rehearsal.admin((admin) => admin.fetchOffsets({ groupId: "billing" })), []);
+    if (!isDeletion) continue;
+    const stored = () => rehearsal.admin((admin) => admin.fetchOffsets({ groupId: "billing" }));
+    assert.deepEqual(await stored(), []);
+    // The later commands need a group with offsets.
+    await applications.count("billing");
+    await applications.send("orders", 10);
+    await applications.count("billing");
+    assert.notDeepEqual(await stored(), []);
   }
 }
 

@@ -296,3 +296,36 @@ runbook-note-title = { $name ->
     [transaction-ongoing] A transaction is open
    *[empty-group-lag-small] A stopped group has a small lag
 }
+
+delete-group-title = Delete a group that is no longer used
+delete-group-explanation = Only a group without members can be deleted, and its offsets go with it. Kafka also deletes an empty group by itself after `offsets.retention.minutes`, which is 7 days by default. kaas never does.
+delete-group-unused =
+    .action = Check that the group has no members, and that no application will use it again.
+    .note = A batch job has no members between its runs, and a consumer that uses `assign()` is never a member.
+delete-group =
+    .warning = A consumer that returns to the group starts where `auto.offset.reset` says.
+    .action = Delete the group.
+    .note = With ACLs, that needs the Delete permission on the group.
+delete-group-new-id =
+    .action = Do not use this group id again.
+    .note = Another broker may still have the old offsets in its cache. See `kaas-orrery runbook deleted-group-comes-back`.
+state-dead-title = What does the group state Dead mean?
+state-dead-explanation = The state Dead means that the coordinator does not know the group: it never existed, was deleted or has expired. It does not mean that the consumers have crashed. A group that has offsets but no members is Empty. Kafka 4 reports that the group does not exist instead.
+state-dead-check = Check the spelling of the group id, and that the address is that of the consumers' cluster.
+state-dead-offsets =
+    .action = If the group did exist, restore its offsets before its consumers start.
+    .note = Otherwise they start where `auto.offset.reset` says. See `kaas-orrery runbook offsets-expired` and `kaas-orrery runbook offsets-deleted`.
+first-poll-title = The first poll takes 3 seconds
+first-poll-explanation = When a consumer joins an empty classic group, the coordinator waits for more members before it assigns the partitions. Kafka waits for `group.initial.rebalance.delay.ms`, which is 3 s by default, and again whenever another member has joined. kaas waits 3 s too. This is harmless.
+first-poll-loop =
+    .action = Call `poll()` in a loop.
+    .note = An empty first result does not mean that the topic has no records.
+first-poll-tests =
+    .action = On a Kafka broker for tests, set `group.initial.rebalance.delay.ms=0`.
+    .note = In production, the delay saves a rebalance for each consumer that starts a little later.
+not-listed-title = A consumer reads, but its group is not listed
+not-listed-explanation = A consumer that uses `assign()` joins no group, so its group is listed only once it has committed. Flink and Spark read in this way. The list also lacks a group on which you have no Describe permission.
+not-listed-check =
+    .action = Describe the group by its id, at the address that the consumer uses.
+    .note = An authorization error means that ACLs hide the group. Rows without a CONSUMER-ID are normal with `assign()`.
+not-listed-commit = To see the group and its lag, give the consumer a `group.id`, and have it commit its offsets.

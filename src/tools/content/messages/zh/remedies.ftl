@@ -296,3 +296,36 @@ runbook-note-title = { $name ->
     [transaction-ongoing] 有未结束的事务
    *[empty-group-lag-small] 已停止的组有少量积压
 }
+
+delete-group-title = 删除不再使用的消费者组
+delete-group-explanation = 只有没有成员的消费者组才能删除，它的 Offset 会一并删除。Kafka 也会在 `offsets.retention.minutes`（默认 7 天）之后自动删除空的组。kaas 从不自动删除。
+delete-group-unused =
+    .action = 确认该组没有成员，并且不会再有应用使用它。
+    .note = 批处理作业在两次运行之间没有成员，使用 `assign()` 的消费者从来不是成员。
+delete-group =
+    .warning = 再回到该组的消费者会从 `auto.offset.reset` 指定的位置开始。
+    .action = 删除该组。
+    .note = 启用 ACL 时，这需要对该组的 Delete 权限。
+delete-group-new-id =
+    .action = 不要再使用这个组 ID。
+    .note = 其他 broker 的缓存中可能仍有旧的 Offset。参见 `kaas-orrery runbook deleted-group-comes-back`。
+state-dead-title = 消费者组的状态 Dead 是什么意思？
+state-dead-explanation = 状态 Dead 表示协调器不知道该组：它从未存在、已被删除或已经过期。这并不表示消费者崩溃了。有 Offset 但没有成员的组是 Empty。Kafka 4 会改为报告该组不存在。
+state-dead-check = 检查组 ID 的拼写，并确认该地址属于消费者所在的集群。
+state-dead-offsets =
+    .action = 如果该组确实存在过，请在启动消费者之前恢复它的 Offset。
+    .note = 否则消费者会从 `auto.offset.reset` 指定的位置开始。参见 `kaas-orrery runbook offsets-expired` 和 `kaas-orrery runbook offsets-deleted`。
+first-poll-title = 第一次 poll 需要 3 秒
+first-poll-explanation = 消费者加入空的经典协议消费者组时，协调器会先等待更多成员，再分配分区。Kafka 等待 `group.initial.rebalance.delay.ms`（默认 3 秒），如果又有成员加入，还会再等一次。kaas 同样等待 3 秒。这是无害的。
+first-poll-loop =
+    .action = 在循环中调用 `poll()`。
+    .note = 第一次结果为空，并不表示主题中没有记录。
+first-poll-tests =
+    .action = 在用于测试的 Kafka broker 上，设置 `group.initial.rebalance.delay.ms=0`。
+    .note = 在生产环境中，这个延迟可以为每个稍晚启动的消费者省去一次重平衡。
+not-listed-title = 消费者在读取，但它的组不在列表中
+not-listed-explanation = 使用 `assign()` 的消费者不加入消费者组，所以它的组要在提交之后才会列出。Flink 和 Spark 就是这样读取的。列表中也不会有你没有 Describe 权限的组。
+not-listed-check =
+    .action = 在消费者使用的地址上，按组 ID 查看该组。
+    .note = 授权错误表示 ACL 隐藏了该组。使用 `assign()` 时，没有 CONSUMER-ID 的行是正常的。
+not-listed-commit = 如需看到该组及其消费延迟，请为消费者设置 `group.id`，并让它提交 Offset。
