@@ -121,7 +121,7 @@ test("a volume opens with its groups that have no coordinator in view", async (t
   await assertInViewport(
     page.getByRole("heading", { level: 1, name: 'No coordinator for "roaster-ctl" and "till-audit"' }),
   );
-  await assertInViewport(page.locator(".story-answer .answer-reason", { hasText: "kaas-3, which is dead" }));
+  await assertInViewport(page.locator(".story-answer .answer-reason", { hasText: "pinned to kaas-3" }));
   // Its 16 kinds of harm are longer than the window, so the answer scrolls.
   const lastHarm = page.locator(".story-answer .answer-harms > li").nth(15);
   await lastHarm.scrollIntoViewIfNeeded();

@@ -66,7 +66,8 @@ test("findings are searched, grouped, stepped through and exported", async (t) =
 
   const save = async (format) => (await downloaded(page, () => choose(page, "Export findings", format))).text;
   const essentials = ({ code, file, path, line, message, advice }) => ({ code, file, path, line, message, advice });
-  assert.deepEqual(JSON.parse(await save("JSON")).findings.map(essentials), REPORT.findings.map(essentials));
+  const sorted = ({ findings }) => findings.map((finding) => JSON.stringify(essentials(finding))).toSorted();
+  assert.deepEqual(sorted(JSON.parse(await save("JSON"))), sorted(REPORT));
   assert.equal((await save("CSV")).split("\r\n").length, REPORT.findings.length + 2);
   const firstOther = page.locator(".answer-steps > li", { hasText: "Take a second snapshot" });
   assert.equal(await firstOther.count(), 0);

@@ -1,12 +1,10 @@
 //! Copies the result on the page as Markdown.
 
-use orrery_measure::answer::Layout;
-use orrery_model::base::markdown;
 use std::cell::RefCell;
 
 use yew::prelude::*;
 
-use crate::app::messages::{keys, locale, t};
+use crate::app::messages::{keys, t};
 use crate::platform::browser;
 use crate::widgets::ui;
 
@@ -17,14 +15,6 @@ thread_local! {
 /// The result on the page.
 pub fn markdown() -> Option<String> {
     MOUNTED.with_borrow(|all| Some(all.last()?.emit(())))
-}
-
-/// A result as its command writes it with `--format md`. `names` are those of its inputs.
-pub fn document(answer: &orrery::Answer, names: &[String]) -> String {
-    markdown::text(
-        answer.document(Layout { locale: locale(), all: false, is_report: true }, names),
-        1,
-    )
 }
 
 /// Offers a result to Share for as long as the component is mounted.

@@ -9,9 +9,10 @@ use crate::app::messages::{keys, locale, t, tell};
 use crate::app::progress::{self, Task, TaskResult};
 use crate::app::share::csv::Table;
 use crate::platform::browser;
+use crate::tools::evidence;
 use crate::widgets::menu::{Menu, MenuItem};
 use crate::widgets::same::Same;
-use crate::widgets::ticket::{self, CopyMarkdown};
+use crate::widgets::ticket::CopyMarkdown;
 
 #[derive(Clone, Copy)]
 enum Format {
@@ -23,7 +24,7 @@ enum Format {
 /// `name` is that of the snapshot.
 pub fn actions(examined: &Same<Examined>, name: Option<&str>) -> Html {
     let (result, names) = (examined.result.clone(), Vec::from_iter(name.map(str::to_owned)));
-    let write = Callback::from(move |()| ticket::document(&result.assessment().answer, &names));
+    let write = Callback::from(move |()| evidence::markdown(&result.assessment().answer, &names));
     let (examined, markdown) = (examined.clone(), write.clone());
     let download = Callback::from(move |format| {
         let (examined, markdown) = (examined.clone(), markdown.clone());
@@ -97,7 +98,7 @@ mod tests {
         })
         .unwrap();
         let csv = progress::block_on(async |task| csv(&found.findings, task).await).unwrap();
-        let markdown = ticket::document(&found.result.assessment().answer, &[]);
+        let markdown = evidence::markdown(&found.result.assessment().answer, &[]);
         assert_eq!(json!(*found.result)["groups"][0]["groupId"], "=1+`a`,\"b\"");
         assert!(csv.contains(",\"'=1+`a`,\"\"b\"\"\","), "{csv}");
         assert!(markdown.contains(r#"\_\_consumer\_offsets/=1+\`a\`,"b".json:1:"#), "{markdown}");

@@ -6,10 +6,17 @@ pub mod logs;
 pub mod tables;
 pub mod volume;
 
+use orrery_measure::answer::Layout;
 use orrery_measure::arguments::ArgumentError;
 
-use crate::app::messages::tell;
+use crate::app::messages::{locale, tell};
 use crate::app::progress::TaskError;
+
+/// A result as its command writes it with `--format md`. `names` are those of its inputs.
+pub fn markdown(answer: &orrery::Answer, names: &[String]) -> String {
+    let layout = Layout { locale: locale(), all: false, is_report: true };
+    orrery_model::base::markdown::text(answer.document(layout, names), 1)
+}
 
 /// All problems of an argument in one text.
 pub fn describe(error: ArgumentError) -> String {

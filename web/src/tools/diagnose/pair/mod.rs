@@ -23,6 +23,7 @@ use crate::app::share::download_zip;
 use crate::app::shell::pickers;
 use crate::app::storage::{Loaded, autosave};
 use crate::platform::browser;
+use crate::tools::evidence;
 use crate::tools::evidence::copy::OpenedCopy;
 use crate::tools::loss::erasure_link;
 use crate::views::background::use_background;
@@ -31,7 +32,7 @@ use crate::widgets::focus::use_kept_focus;
 use crate::widgets::report::report;
 use crate::widgets::same::Same;
 use crate::widgets::summary::{Line, summary};
-use crate::widgets::ticket::{self, CopyMarkdown};
+use crate::widgets::ticket::CopyMarkdown;
 use crate::widgets::{answer, figure, ui};
 
 /// The option with the entries that are accepted for these copies only, so that a later loss fails again.
@@ -96,7 +97,7 @@ pub fn PairView(props: &PairProps) -> Html {
         <>
             <button type="button" class="btn ghost" onclick={open(props, before, Some(after))}>{ ui::icon("swap") }{ t(keys::PAIR_SWAP) }</button>
             { pickers::compare_menu() }
-            <CopyMarkdown write={move |()| ticket::document(&result.answer, &names)} />
+            <CopyMarkdown write={move |()| evidence::markdown(&result.answer, &names)} />
         </>
     };
     let figure = html! {

@@ -1,7 +1,7 @@
 //! A plan as Markdown or CSV.
 
+use crate::tools::evidence;
 use crate::tools::evidence::copy::OpenedCopy;
-use crate::widgets::ticket;
 use orrery_scenario::Flavor;
 
 use super::request::Request;
@@ -44,5 +44,5 @@ pub async fn write(
 pub async fn markdown(request: &Request, progress: &StepCounter<'_>) -> TaskResult<String> {
     let planned = request.plan(request.plan_options()?, progress).await?;
     let names = Vec::from_iter(request.copy.as_ref().and_then(OpenedCopy::name));
-    Ok(ticket::document(&planned.answer(locale()), &names))
+    Ok(evidence::markdown(&planned.answer(locale()), &names))
 }
