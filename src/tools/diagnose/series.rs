@@ -120,13 +120,14 @@ pub(crate) fn of_tables(inputs: &Inputs) -> (Vec<NamedText<'static>>, Vec<Situat
             // The logs are checked against the first cluster only.
             if index > 0 {
                 left_out.insert(last.0);
-                found.push(analyzed(last));
+                let (_, (tables, extras)) = last;
+                found.push(of_copy(tables, extras));
             }
             // A snapshot without a table cannot show that a problem in that table has ended.
             let fuller = earlier.iter().rfind(|part| {
                 left_out.contains(part.0) && snapshot(part).shows_more_than(snapshot(last))
             });
-            found.extend(fuller.map(|part| analyzed(part)));
+            found.extend(fuller.map(|(_, (tables, extras))| of_copy(tables, extras)));
         }
         let current = inputs.tables.iter().filter(|text| !left_out.contains(part_of(&text.path)));
         return (current.cloned().collect(), found);
@@ -139,10 +140,6 @@ type Part<'a> = (&'a str, (Tables, Extras));
 
 fn snapshot<'a>((_, (tables, extras)): &'a Part<'_>) -> Snapshot<'a> {
     Snapshot::of_tables(tables, extras)
-}
-
-fn analyzed((_, (tables, extras)): &Part<'_>) -> Situation {
-    of_copy(tables, extras)
 }
 
 /// The notes of a diagnosis say what the tables lack.

@@ -260,7 +260,12 @@ test("a plan's remedy is for the cause of its no-go", () => {
   const remedies = (...args) => answerOf(1, "plan", ...args).steps.map(({ action }) => action.split(" ", 3).join(" "));
   assert.deepEqual(remedies("three-replicas.tar.gz", "--restart=all", "--batch=2"), ["Stop fewer brokers"]);
   assert.deepEqual(remedies("three-replicas.tar.gz", "--down=2,3"), ["Stop fewer brokers"]);
-  assert.deepEqual(remedies("offsets-too-few", "--down=1"), ["Reassign the failing", "Where a partition"]);
+  assert.deepEqual(remedies("offsets-too-few", "--down=1"), ["Reassign the failing"]);
+  const strict = edited(KAFKA, [
+    "topic.txt",
+    (text) => text.replaceAll("min.insync.replicas=2", "min.insync.replicas=3"),
+  ]);
+  assert.deepEqual(remedies(strict, "--down=1"), ["Reassign the failing", "Set the min.insync.replicas"]);
   assert.deepEqual(remedies("shrink.tar.gz", "--remove=3,4"), ["Reassign all replicas"]);
   const behind = edited(KAFKA, ["topic.txt", (text) => text.replace(/(Topic: archive\t.*Isr: 1,2),3/, "$1")]);
   assert.deepEqual(remedies(behind, "--down=1"), ["Start broker 3,", "After the repairs,"]);
@@ -382,7 +387,7 @@ test("the name that analyze prints explains its own remedy, and it and the older
 });
 
 test("no answer says that only Kafka 4 caps min.insync.replicas", () => {
-  assert.match(run(1, "analyze", "offsets-too-few").stdout, /cap the setting .* since Kafka 3\.7/);
+  assert.match(run(1, "analyze", "offsets-too-few").stdout, /Before Kafka 3\.7, their groups cannot commit/);
 });
 
 test("the description of a healthy topic is read alone, and does not pass for the cluster", () => {

@@ -200,20 +200,15 @@ impl Conditions {
         problems.order_by_key(|one| (one.harm().stage, one.harm().id));
         let mut situation = self.situation(assessment, gate.status, problems);
         // What further tables about groups would add changes nothing while there is an error to repair.
-        if gate.status == GateStatus::Failed {
-            let is_minor = |check: &&Unchecked| {
-                matches!(check, Unchecked::GroupList | Unchecked::Groups { .. })
-            };
-            let minor = Vec::from_iter(
-                assessment.unchecked.iter().filter(is_minor).map(Unchecked::message),
-            );
-            let Coverage { missing, assumed, .. } = &mut situation.coverage;
-            assumed.extend(missing.extract_if(.., |text| minor.contains(text)));
-        }
-        situation.own.limits.extend(
-            (is_cut && situation.problems.iter().any(|one| one.kind.matters()))
-                .then(|| keys::VERDICT_DAMAGED.into()),
-        );
+        let is_minor = |check: &Unchecked| {
+            gate.status == GateStatus::Failed
+                && matches!(check, Unchecked::GroupList | Unchecked::Groups { .. })
+        };
+        let (Coverage { missing, assumed, .. }, mut checks) =
+            (&mut situation.coverage, assessment.unchecked.iter());
+        assumed.extend(missing.extract_if(.., |_| checks.next().is_some_and(is_minor)));
+        situation.own.reason = (is_cut && situation.problems.iter().any(|one| one.kind.matters()))
+            .then(|| keys::VERDICT_DAMAGED.into());
         let is_of_copy = |check: &Unchecked| {
             matches!(check, Unchecked::Gap(_) | Unchecked::FileTimes | Unchecked::AllTimes)
         };

@@ -244,9 +244,9 @@ file-is-no-directory = it is not a directory
 
 # Findings of a volume: a sentence and what to do.
 
-finding-assignment-ignored = The file has controller epoch/version { $assignment }, but later commits were stored under { $stamp }. Brokers load only a higher version, so the file may not show the real coordinators.
+finding-assignment-ignored = Brokers already use a newer assignment than this file, and never load an older one. So the file may not show the real coordinators. Its controller epoch/version is { $assignment }, and theirs is { $stamp }.
 finding-assignment-ignored-advice = { step-confirm-fence } { step-stop-exposed } { step-restart-controller } { plan-do-start-consumers } { step-check-result }
-finding-assignment-went-back = The file has controller epoch/version { $assignment }, but brokers store commits under { $stamp }. An older file has replaced theirs, so a restarted broker would disagree with them.
+finding-assignment-went-back = An older file has replaced the one that brokers use, so a restarted broker would disagree with them. The file's controller epoch/version is { $assignment }, and the brokers' is { $stamp }.
 finding-assignment-went-back-advice = { step-confirm-refused } { step-save-offsets } { step-stop-for-move } { step-recompute } { plan-do-start-consumers } { step-check-result }
 finding-assignment-leftover = A temporary file of assignment.json exists{ $version ->
     [none] {""}
@@ -582,7 +582,7 @@ step-restart-silent-controller =
 step-stop-for-controller =
     .action = Stop the consumers of all groups.
     .note = The restart of the controller moves groups, and a move can rewind or erase the offsets of a running group.
-step-moves = Working groups that can move ({ $count }): { $items }.
+step-moves = Groups that work now can move too ({ $count }): { $items }.
 step-moves-unknown = The input does not show which other groups move.
 step-check-result = Check again after a minute, with consumers running.
 step-whole-copy = Take a complete snapshot, and analyze that.
@@ -760,7 +760,7 @@ verdict-healthy-if-alike = No errors or warnings, if this release of kaas behave
 verdict-inactive-broker = A broker has no recent commits, so its groups are idle or it is frozen
 verdict-unlisted-broker = A broker is not listed, so it is restarting or was removed
 verdict-incomplete = No errors or warnings, but some checks could not run
-verdict-damaged = The problems may be due to the damaged snapshot.
+verdict-damaged = The snapshot is damaged, which can cause such problems by itself.
 verdict-unknown = The input is incomplete, so some checks could not run
 verdict-worst = { $problem ->
     [no-broker] No broker is alive{ $affected }
@@ -873,9 +873,9 @@ version-known = The brokers run kaas { $version }.
 version-later = The brokers run kaas { $tag }, which is later than any model. It is judged as { $version }.
 verdict-later-fields = The files have fields that no modelled release of kaas writes, and those can hide a problem. Update kaas-orrery, or accept that with --kaas-version.
 version-contradicted = This is judged as kaas { $version }, as given with --kaas-version. That contradicts the image tag { $tag }.
-version-open = This answer has the problems of every release of kaas from { $oldest } to { $version }. { $state ->
-    [between] The brokers run one between those.
-    [mixed] The brokers run different ones.
+version-open = The brokers may run any release of kaas from { $oldest } to { $version }, so the risks of all of them count. { $state ->
+    [between] Their own release is not modelled.
+    [mixed] They do not all run the same one.
    *[unknown] Give the release with --kaas-version, or in the page under Diagnose > Snapshot.
 }
 verdict-no-assignment = Coordinators are unknown without a valid assignment.json.
@@ -1104,7 +1104,7 @@ plan-heading-replicas = Prepare the replicas
 plan-heading-check = Check the cluster
 plan-heading-again = Plan again
 plan-heading-run = Carry out the plan
-plan-reason-producer-ids = At its start, { $items } takes the next id from a file in producer_ids that is missing, damaged or too low.
+plan-reason-producer-ids = A broker that starts takes the next id from its file in producer_ids. That file is missing, damaged or too low for { $items }.
 plan-reason-times = This snapshot lacks the modification times that would show a frozen broker.
 plan-cost-scope = If the consumers keep running
 plan-cost-touched = Groups that change coordinator

@@ -51,8 +51,8 @@ finding-partition-offline = { $count ->
 } { $brokers }.
 finding-partition-offline-advice =
     .warning = Stop no other broker. An unclean leader election can lose records.
-    .action = Start a broker that was last in sync for these partitions.
-    .note = The command only lists the partitions.
+    .action = Start a broker that this command lists under Isr, Elr or LastKnownElr.
+    .note = Those brokers were last in sync. The command changes nothing.
 step-start-last-in-sync =
     .warning = { $kind ->
     [offsets] Restarting consumers does not help, and an unclean leader election can lose committed offsets.
@@ -223,8 +223,8 @@ finding-offsets-partition-offline = { $count } of { $total } offsets partitions 
 } { $brokers }.
 finding-offsets-partition-offline-advice =
     .warning = Restarting consumers does not help, and an unclean leader election can lose committed offsets.
-    .action = Start a broker that was last in sync for the offline partitions.
-    .note = The command only lists the partitions.
+    .action = Start a broker that this command lists under Isr, Elr or LastKnownElr.
+    .note = Those brokers were last in sync. The command changes nothing.
 finding-offsets-below-min-isr = { $count } of { $total } offsets partitions { $count ->
     [one] has
    *[other] have
@@ -235,7 +235,7 @@ finding-offsets-below-min-isr = { $count } of { $total } offsets partitions { $c
     [one] broker
    *[other] brokers
 } { $brokers }.
-finding-offsets-below-min-isr-too-few-replicas = { $count } of { $total } offsets partitions can never have enough in-sync replicas: the replication factor is { $replicas } and min.insync.replicas={ $minimum }. Their groups cannot commit or finish a rebalance, unless the brokers cap the setting at the replication factor, as they do since Kafka 3.7.
+finding-offsets-below-min-isr-too-few-replicas = { $count } of { $total } offsets partitions can never have enough in-sync replicas: the replication factor is { $replicas } and min.insync.replicas={ $minimum }. Before Kafka 3.7, their groups cannot commit or finish a rebalance. Later brokers lower that minimum to the replication factor.
 finding-offsets-below-min-isr-too-few-replicas-advice = { step-add-offsets-replicas } { step-or-lower-min-isr }
 finding-offsets-below-min-isr-advice = { step-sync-brokers } { step-or-lower-min-isr }
 finding-offsets-under-replicated = { $count } of { $total } offsets partitions { $count ->
@@ -557,7 +557,7 @@ tables-move-elected = The first available replica that is in sync or eligible le
 tables-plan-needs-topic = A plan needs the replicas of the offsets partitions. Add the output of kafka-topics --describe --topic __consumer_offsets.
 tables-plan-broker = Broker "{ $broker }" holds no replica of a described topic. The broker ids are { $items }.
 tables-plan-rule = Rule variants apply only to kaas.
-tables-plan-unwritable = { $count } of { $total } offsets partitions will be offline or below min.insync.replicas
+tables-plan-unwritable = Up to { $count } of { $total } offsets partitions at a time will be offline or below min.insync.replicas
 tables-plan-leaders = { $count } of { $total } offsets partitions { $count ->
     [one] changes
    *[other] change
@@ -622,12 +622,13 @@ tables-plan-do-lower =
     .either = Either add replicas
     .or = Or accept fewer replicas in sync
     .warning = One more failure can then lose acknowledged writes.
-    .action = Where a partition has several replicas, set its topic's min.insync.replicas below the replication factor.
+    .action = Set the min.insync.replicas of those topics below the replication factor.
 tables-plan-cause = { $cause ->
     [removal] The removed brokers still hold replicas.
     [out-of-sync] Replicas are out of sync before the first step.
     [several-down] Several replicas of one partition are down at the same time.
-   *[too-few-replicas] Partitions have too few replicas to spare one.
+    [only-replica] Some partitions have only one replica.
+   *[too-few-replicas] Some partitions need all their replicas to reach min.insync.replicas.
 }
 tables-plan-do-guard = Each line waits for the replicas of all topics, and fails if offsets were lost or a group stalls.
 tables-plan-do-elect = After each restart, a preferred leader election gives the broker its partitions back.

@@ -227,9 +227,9 @@ file-is-no-directory = 它不是目录
 
 # Findings of a volume: a sentence and what to do.
 
-finding-assignment-ignored = 该文件的控制器 epoch/版本为 { $assignment }，但之后的提交是在 { $stamp } 下保存的。broker 只加载更高的版本，因此该文件可能未反映真实的协调器。
+finding-assignment-ignored = broker 已在使用比该文件更新的分配，且从不加载较旧的分配。因此该文件可能未反映真实的协调器。文件的控制器 epoch/版本为 { $assignment }，broker 的为 { $stamp }。
 finding-assignment-ignored-advice = { step-confirm-fence }{ step-stop-exposed }{ step-restart-controller }{ plan-do-start-consumers }{ step-check-result }
-finding-assignment-went-back = 该文件的控制器 epoch/版本为 { $assignment }，但 broker 正在 { $stamp } 下保存提交。一份较旧的文件替换了它们的分配，因此重启后的 broker 会与它们不一致。
+finding-assignment-went-back = 一份较旧的文件替换了 broker 正在使用的文件，因此重启后的 broker 会与它们不一致。文件的控制器 epoch/版本为 { $assignment }，broker 的为 { $stamp }。
 finding-assignment-went-back-advice = { step-confirm-refused }{ step-save-offsets }{ step-stop-for-move }{ step-recompute }{ plan-do-start-consumers }{ step-check-result }
 finding-assignment-leftover = 存在 assignment.json 的临时文件{ $version ->
     [none] {""}
@@ -735,7 +735,7 @@ verdict-healthy-if-alike = 没有错误或警告，前提是该 kaas 版本的�
 verdict-inactive-broker = 有 broker 最近没有提交，可能是其消费者组空闲，也可能已卡死
 verdict-unlisted-broker = 有 broker 不在列表中，可能正在重启，也可能已被移除
 verdict-incomplete = 没有错误或警告，但部分检查无法进行
-verdict-damaged = 这些问题可能由损坏的快照造成。
+verdict-damaged = 快照已损坏，这本身就可能造成此类问题。
 verdict-unknown = 输入不完整，部分检查无法进行
 verdict-worst = { $problem ->
     [no-broker] 没有存活的 broker{ $affected }
@@ -837,8 +837,8 @@ version-known = broker 运行的是 kaas { $version }。
 version-later = broker 运行的是 kaas { $tag }，比所有已建模的版本都新，按 { $version } 判断。
 verdict-later-fields = 文件中有任何已建模的 kaas 版本都不会写入的字段，它们可能掩盖问题。请更新 kaas-orrery，或用 --kaas-version 接受这一点。
 version-contradicted = 按 --kaas-version 给出的 kaas { $version } 判断。这与镜像标签 { $tag } 不符。
-version-open = 这取决于 kaas 的版本，因此从 { $oldest } 到 { $version } 每个版本的问题都计算在内。{ $state ->
-    [between] broker 运行的版本介于两者之间。
+version-open = broker 可能运行 { $oldest } 到 { $version } 之间的任一 kaas 版本，因此这些版本的风险都计算在内。{ $state ->
+    [between] 它们自己的版本未被建模。
     [mixed] 各 broker 运行的版本不同。
    *[unknown] 请用 --kaas-version 或在页面的“诊断”>“快照”中提供版本。
 }
@@ -997,7 +997,7 @@ plan-heading-replicas = 准备好副本
 plan-heading-check = 检查集群
 plan-heading-again = 重新制定计划
 plan-heading-run = 执行计划
-plan-reason-producer-ids = { $items } 启动时从 producer_ids 中的文件读取下一个 ID，而该文件缺失、损坏或数值过低。
+plan-reason-producer-ids = broker 启动时从 producer_ids 中自己的文件读取下一个 ID。{ $items } 的该文件缺失、损坏或数值过低。
 plan-reason-times = 此快照没有修改时间，无法发现卡死的 broker。
 plan-cost-scope = 如果消费者保持运行
 plan-cost-touched = 更换协调器的消费者组

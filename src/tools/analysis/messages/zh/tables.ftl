@@ -29,8 +29,8 @@ finding-under-replicated-advice = { step-sync-replicas }
 finding-partition-offline = { $count } 个分区没有 leader，无法读写：{ $items }。副本位于 { $hosts } 个 broker（{ $brokers }）。
 finding-partition-offline-advice =
     .warning = 不要停止其他 broker。unclean leader 选举可能丢失记录。
-    .action = 启动这些分区最后处于同步状态的 broker。
-    .note = 此命令只列出这些分区。
+    .action = 启动此命令在 Isr、Elr 或 LastKnownElr 中列出的 broker。
+    .note = 这些 broker 最后处于同步状态。此命令不做任何更改。
 step-start-last-in-sync =
     .warning = { $kind ->
     [offsets] 重启消费者没有帮助，而 unclean leader 选举可能丢失已提交的 Offset。
@@ -155,10 +155,10 @@ step-or-add-partitions =
 finding-offsets-partition-offline = { $total } 个 Offset 分区中有 { $count } 个离线（{ $items }），其消费者组会收到 COORDINATOR_NOT_AVAILABLE。副本位于 { $hosts } 个 broker（{ $brokers }）。
 finding-offsets-partition-offline-advice =
     .warning = 重启消费者没有帮助，而 unclean leader 选举可能丢失已提交的 Offset。
-    .action = 启动离线分区最后处于同步状态的 broker。
-    .note = 此命令只列出这些分区。
+    .action = 启动此命令在 Isr、Elr 或 LastKnownElr 中列出的 broker。
+    .note = 这些 broker 最后处于同步状态。此命令不做任何更改。
 finding-offsets-below-min-isr = { $total } 个 Offset 分区中有 { $count } 个的同步副本数低于 min.insync.replicas={ $minimum }（{ $items }），其消费者组无法提交或完成重平衡。{ $hosts } 个 broker（{ $brokers }）上的副本未同步。
-finding-offsets-below-min-isr-too-few-replicas = { $total } 个 Offset 分区中有 { $count } 个的同步副本永远不够：副本因子为 { $replicas }，而 min.insync.replicas={ $minimum }。除非 broker 以副本因子为该设置的上限（Kafka 3.7 起如此），否则其消费者组无法提交或完成重平衡。
+finding-offsets-below-min-isr-too-few-replicas = { $total } 个 Offset 分区中有 { $count } 个的同步副本永远不够：副本因子为 { $replicas }，而 min.insync.replicas={ $minimum }。在 Kafka 3.7 之前，其消费者组无法提交或完成重平衡。更新的 broker 会把该下限降到副本因子。
 finding-offsets-below-min-isr-too-few-replicas-advice = { step-add-offsets-replicas }{ step-or-lower-min-isr }
 finding-offsets-below-min-isr-advice = { step-sync-brokers }{ step-or-lower-min-isr }
 finding-offsets-under-replicated = { $total } 个 Offset 分区中有 { $count } 个副本不足（{ $items }），提交仍能成功。{ $hosts } 个 broker（{ $brokers }）上的副本未同步。
@@ -426,7 +426,7 @@ tables-move-elected = 第一个可用的同步副本或有资格当选的副本�
 tables-plan-needs-topic = 制定计划需要 Offset 分区的副本信息。请补充 kafka-topics --describe --topic __consumer_offsets 的输出。
 tables-plan-broker = Broker "{ $broker }" 没有任何已描述主题的副本。现有 broker ID：{ $items }。
 tables-plan-rule = 规则变体仅适用于 kaas。
-tables-plan-unwritable = { $total } 个 Offset 分区中有 { $count } 个将离线或低于 min.insync.replicas
+tables-plan-unwritable = { $total } 个 Offset 分区中，同一时间最多有 { $count } 个将离线或低于 min.insync.replicas
 tables-plan-leaders = { $total } 个 Offset 分区中有 { $count } 个更换 leader
 tables-plan-outage-time = 某一步会使分区离线或低于 min.insync.replicas，持续时间未知，未计入影响估算。
 tables-plan-active = 集群为 Apache Kafka。除表格显示为空的组外，消费者组均视为活跃（{ $count } 个）。
@@ -482,12 +482,13 @@ tables-plan-do-lower =
     .either = 可以增加副本
     .or = 或者接受更少的同步副本
     .warning = 这样一来，再发生一次故障就可能丢失已确认的写入。
-    .action = 对有多个副本的分区，把其主题的 min.insync.replicas 设为低于副本因子。
+    .action = 把这些主题的 min.insync.replicas 设为低于副本因子。
 tables-plan-cause = { $cause ->
     [removal] 被移除的 broker 上仍有副本。
     [out-of-sync] 第一步之前就有副本不同步。
     [several-down] 同一分区的多个副本同时停止。
-   *[too-few-replicas] 有分区的副本太少，一个也不能缺。
+    [only-replica] 有些分区只有一个副本。
+   *[too-few-replicas] 有些分区需要全部副本才能达到 min.insync.replicas。
 }
 tables-plan-do-guard = 每一行都会等待所有主题的副本同步；若 Offset 丢失或有组停滞则失败。
 tables-plan-do-elect = 每次重启之后，首选 leader 选举会把分区交还给该 broker。

@@ -34,6 +34,8 @@ pub enum Cause {
     SeveralDown,
     /// The partition has too few replicas to tolerate the loss of one.
     TooFewReplicas,
+    /// No setting helps a partition with one replica.
+    OnlyReplica,
 }
 
 /// A partition that a step leaves in a worse state.
@@ -72,13 +74,12 @@ pub(super) fn causes(
             continue;
         }
         let stopped = now.iter().filter(|id| !before.contains(id));
+        let without_one = State::without_one_of(row.replicas.len(), row.min_isr);
         let found = [
             (Cause::OutOfSync, now.iter().any(|id| before.contains(id))),
             (Cause::SeveralDown, stopped.count() > 1),
-            (
-                Cause::TooFewReplicas,
-                State::without_one_of(row.replicas.len(), row.min_isr).is_some(),
-            ),
+            (Cause::TooFewReplicas, without_one == Some(State::BelowMinIsr)),
+            (Cause::OnlyReplica, without_one > Some(State::BelowMinIsr)),
         ];
         causes.extend(found.into_iter().filter_map(|(cause, applies)| applies.then_some(cause)));
     }

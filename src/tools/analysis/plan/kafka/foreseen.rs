@@ -203,7 +203,9 @@ impl Prediction {
             Cause::Removal => vec![Remedy::MoveReplicas],
             Cause::OutOfSync => vec![Remedy::PlanAgain(System::Kafka)],
             Cause::SeveralDown => vec![Remedy::StopFewerBrokers],
+            Cause::TooFewReplicas if self.causes.contains(&Cause::OnlyReplica) => Vec::new(),
             Cause::TooFewReplicas => vec![Remedy::AddReplicas, Remedy::OrLowerMinIsr],
+            Cause::OnlyReplica => vec![Remedy::AddReplicas],
         };
         self.causes.iter().flat_map(of_cause).collect()
     }
