@@ -63,11 +63,7 @@ impl DiagnosisInputs {
         self.0.end();
         let (found, layout) = (self.0.investigate(Options { redact }), layout(all, is_report));
         let entry = found.causes.first().map(DiagnosedCause::runbook_entry);
-        vec![
-            Blocks::of(found.blocks(layout, layout.has_sections())).into(),
-            found.exit_code().into(),
-            entry.into(),
-        ]
+        vec![Blocks::of(found.blocks(layout)).into(), found.exit_code().into(), entry.into()]
     }
 }
 

@@ -63,10 +63,10 @@ test("a snapshot that replaces another names it", async (t) => {
   await page.getByRole("status").getByText("before.tar.gz").waitFor();
 });
 
-test("Plan uses the ignore list as the command does", async (t) => {
+test("Plan uses the entries of the ignore list that match, as the command does", async (t) => {
   const page = await diagnose(t);
   const entry = "code=broker-stopped-committing";
-  await page.evaluate((list) => localStorage.setItem("orrery.ignore", list), entry);
+  await page.evaluate((list) => localStorage.setItem("orrery.ignore", list), `${entry}\ngroup=of-another-cluster`);
   await drop(page, sample("harms/frozen.tar.gz"));
   await showView(page, "Plan");
   await button(page, "Copy as Markdown").click();
@@ -138,4 +138,12 @@ test("two pasted snapshots of one cluster stay two beside a log", async (t) => {
   for (const path of [LOG, "clusters/two-before/groups.txt", "clusters/two-after/groups.txt"])
     await pasteOnPage(page, text(path));
   assert.ok((await codes(page)).includes("offset-lost"));
+});
+
+test("the Markdown of a diagnosis is the command's, with its replay", async (t) => {
+  const page = await diagnose(t);
+  await drop(page, sample(LOG));
+  await button(page, "Copy as Markdown").click();
+  const { stdout } = command(["diagnose", "input.log", "--format=md"], sample("logs/reports/01"));
+  assert.equal((await clipboard(page)).trimEnd(), stdout.trimEnd());
 });

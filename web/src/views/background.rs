@@ -57,19 +57,14 @@ fn describe(error: TaskError) -> String {
 
 /// Reports the number of simulated steps to a task.
 pub struct StepCounter<'a> {
-    task: Option<&'a Task>,
+    task: &'a Task,
     steps: Cell<usize>,
 }
 
 impl<'a> StepCounter<'a> {
     pub fn new(task: &'a Task) -> Self {
         task.begin(keys::PLAN_SIMULATING);
-        Self { task: Some(task), steps: Cell::new(0) }
-    }
-
-    /// For work that a click must finish, as when it writes to the clipboard.
-    pub const fn uninterrupted() -> Self {
-        Self { task: None, steps: Cell::new(0) }
+        Self { task, steps: Cell::new(0) }
     }
 }
 
@@ -78,10 +73,7 @@ impl Progress for StepCounter<'_> {
 
     async fn step(&self) -> TaskResult<()> {
         self.steps.set(self.steps.get() + 1);
-        match self.task {
-            Some(task) => task.advance(self.steps.get(), 0).await,
-            None => Ok(()),
-        }
+        self.task.advance(self.steps.get(), 0).await
     }
 }
 

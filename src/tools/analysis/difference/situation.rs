@@ -211,7 +211,7 @@ impl Incident<'_> {
             true => own.limits.push(keys::DIFF_STEPS_REDACTED.into()),
             false => own.limits.extend(restoration::omissions(self.restore)),
         }
-        own.limits.extend(self.request.ignore.limits());
+        *own = self.request.ignore.noted(own.clone());
     }
 }
 

@@ -239,14 +239,19 @@ impl Ignore {
         self.entries.iter().map(ignored).collect()
     }
 
-    /// Adds what was ignored, and the entries that matched nothing.
+    /// Adds what was ignored, and the entries that matched nothing. Of a shared list, the commands get only the entries
+    /// that have matched, because the others are about other clusters.
     #[must_use]
     pub fn noted(&self, mut answer: Answer) -> Answer {
         answer.limits.extend(self.limits());
+        if self.is_shared {
+            let used = self.entries.iter().filter(|entry| !entry.exempted.is_empty());
+            answer.target.ignore = used.map(|entry| entry.text.clone()).collect();
+        }
         answer
     }
 
-    pub(crate) fn limits(&self) -> Vec<Message> {
+    fn limits(&self) -> Vec<Message> {
         let ignored = self.ignored();
         let matches = ignored.iter().flat_map(|ignored| &ignored.matches).into_set();
         // A group's topic is not listed beside its exempt problem.

@@ -19,12 +19,12 @@ impl Investigation {
     /// The answers with their masked lines, for a ticket. It has no replay, which can take seconds.
     #[must_use]
     pub fn markdown(&self, locale: Locale) -> String {
-        markdown::text(self.blocks(Layout::whole(locale), false), 1)
+        markdown::text(self.blocks(Layout::whole(locale)), 1)
     }
 
     /// The answer and the lines that show its first cause. Only with all parts does each further cause have its own answer.
     #[must_use]
-    pub fn blocks(&self, layout: Layout, has_replays: bool) -> Vec<Block> {
+    pub fn blocks(&self, layout: Layout) -> Vec<Block> {
         let layout = Layout { all: layout.has_sections(), ..layout };
         let mut blocks =
             if self.causes.is_empty() { self.answer().blocks(layout, None) } else { Vec::new() };
@@ -32,7 +32,7 @@ impl Investigation {
             self.causes.iter().enumerate().take(if layout.all { usize::MAX } else { 1 })
         {
             let mut answer = if rank == 0 { self.answer() } else { found.answer() };
-            let replay = has_replays.then(|| found.replay_at(rank));
+            let replay = layout.all.then(|| found.replay_at(rank));
             answer.notes.extend(replay.as_ref().and_then(|replay| replay.as_ref().err()).cloned());
             let mut own = found.blocks(&answer, layout);
             own.extend(

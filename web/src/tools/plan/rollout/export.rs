@@ -2,7 +2,9 @@
 
 use crate::tools::evidence;
 use crate::tools::evidence::copy::OpenedCopy;
+use orrery_results::plan::Planned;
 use orrery_scenario::Flavor;
+use yew::prelude::*;
 
 use super::request::Request;
 use super::{moves, start_of};
@@ -13,7 +15,8 @@ use crate::app::route::Options;
 use crate::tools::diagnose::pair;
 use crate::tools::evidence::logs::Logs;
 use crate::tools::plan::Report;
-use crate::views::background::StepCounter;
+use crate::views::background::{StepCounter, use_background};
+use crate::widgets::ticket::CopyMarkdown;
 
 pub async fn write(
     report: Report,
@@ -35,14 +38,35 @@ pub async fn write(
     let (request, progress) =
         (Request { planner: start, copy: document.copy(), options }, StepCounter::new(task));
     match report {
-        Report::Markdown => markdown(&request, &progress).await,
+        Report::Markdown => Ok(markdown(&request, &whole(&request, &progress).await?)),
         Report::Csv => Ok(moves::all_as_csv(&request.forecast(&progress).await?.plan.rollout.plan)),
     }
 }
 
-/// The command's document, which also has the alternatives.
-pub async fn markdown(request: &Request, progress: &StepCounter<'_>) -> TaskResult<String> {
-    let planned = request.plan(request.plan_options()?, progress).await?;
+#[derive(PartialEq, Properties)]
+pub struct CopyPlanProps {
+    pub request: Request,
+}
+
+/// A click must write to the clipboard at once, so the button appears when the alternatives have been planned.
+#[component]
+pub fn CopyPlan(CopyPlanProps { request }: &CopyPlanProps) -> Html {
+    let (planned, is_pending) = use_background(request.clone(), async |request: &Request, task| {
+        whole(request, &StepCounter::new(task)).await
+    });
+    let Some(Ok(planned)) = planned.filter(|_| !is_pending) else {
+        return Html::default();
+    };
+    let request = request.clone();
+    html! { <CopyMarkdown write={move |()| markdown(&request, &planned)} /> }
+}
+
+/// The command's plan, which also has the alternatives.
+async fn whole(request: &Request, progress: &StepCounter<'_>) -> TaskResult<Planned> {
+    request.plan(request.plan_options()?, progress).await
+}
+
+fn markdown(request: &Request, planned: &Planned) -> String {
     let names = Vec::from_iter(request.copy.as_ref().and_then(OpenedCopy::name));
-    Ok(evidence::markdown(&planned.answer(locale()), &names))
+    evidence::markdown(&planned.answer(locale()), &names)
 }

@@ -11,7 +11,7 @@ mod systems;
 
 use orrery_analysis::plan::{PlanStart, Rollout};
 use orrery_measure::answer::{Command, Costs};
-use orrery_model::sim::complete;
+
 use orrery_results::plan;
 use orrery_scenario::Flavor;
 use yew::prelude::*;
@@ -34,7 +34,7 @@ use crate::widgets::answer::{self, Additions};
 use crate::widgets::report::report;
 use crate::widgets::same::Same;
 use crate::widgets::summary::Line;
-use crate::widgets::ticket::CopyMarkdown;
+
 use crate::widgets::ui;
 
 #[component]
@@ -168,13 +168,8 @@ fn Planner(props: &PlannerProps) -> Html {
             )
         }
     };
-    let copy = result.and_then(Result::ok).filter(|_| !is_pending).map(|_| {
-        let request = request.clone();
-        let write = move |()| {
-            complete(export::markdown(&request, &StepCounter::uninterrupted())).unwrap_or_default()
-        };
-        html! { <CopyMarkdown write={Callback::from(write)} /> }
-    });
+    let copy = (result.and_then(Result::ok).filter(|_| !is_pending))
+        .map(|_| html! { <export::CopyPlan request={request.clone()} /> });
     let details = html! {
         <>
             <div class="stack" aria-busy={is_pending.to_string()}>{ body }</div>
