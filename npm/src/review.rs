@@ -8,7 +8,7 @@ use orrery_model::base::messages::{Locale, Message};
 use orrery_model::kaas::file_names::is_secret;
 use orrery_pictures::review;
 use orrery_results::review::DesignReview;
-use orrery_review::{Picture, Review};
+use orrery_review::{Picture, Population, Review};
 use orrery_scenario as scenario;
 use orrery_scenario::ParseOptions;
 use orrery_session::{Session, SessionError, keys};
@@ -72,7 +72,7 @@ pub fn compare_design(
             results = review.results();
         }
     }
-    let mut comparison = review.comparison();
+    let mut comparison = review.comparison(Population::Generated);
     comparison.remarks.splice(..0, remarks);
     let locale = Locale::from_tag(language);
     let svg = comparison.conclusion.as_ref().filter(|_| draws).map(|title| {

@@ -273,7 +273,7 @@ test("a faulty rule replays the user's own actions, and leads to its argument", 
   await button(page, "Kill kaas-1").click();
   await openDesign(page);
   await chooseBadRule(page, "Hash over alive brokers");
-  await assertInViewport(page.getByRole("heading", { level: 1, name: "7 groups move instead of 4" }));
+  await assertInViewport(page.getByRole("heading", { level: 1, name: "7 coordinator moves instead of 4" }));
   await openDesign(page);
   await button(page.getByRole("group", { name: "Brokers in the hash" }), "Why?").click();
   await page.waitForURL(/design-stable-divisor/);
@@ -283,7 +283,7 @@ test("one click shows a variant on a fresh page, with its stale groups drawn", a
   const page = await openPage(t, { path: "/#cluster.panel=rules" });
   await showBadRules(page);
   await button(page, "Example: Sweep of owned groups only").click();
-  await assertInViewport(page.getByRole("heading", { level: 1, name: "4 stale groups instead of none" }));
+  await assertInViewport(page.getByRole("heading", { level: 1, name: "4 stale groups instead of 0" }));
   await assertInViewport(
     region(page, "Faulty rule: Sweep of owned groups only")
       .getByRole("button", { name: /, stale group$/ })

@@ -65,9 +65,9 @@ test("an action during a failover is reported together with the crash", async (t
     await open(at);
     await assertHeadline(page, /^kaas-1 crashed; kaas-2 crashed: 2 of 2 groups moved to kaas-0; 4 partitions/);
   }
-  // A later crash has a failover of its own, and the end of a scenario counts both.
+  // A later crash has a failover of its own, so the headline names one crash, and the costs count both.
   await open(60000);
-  await assertHeadline(page, "kaas-1 crashed; kaas-2 crashed: 4 partitions had no consumer for up to 3 s at a time");
+  await assertHeadline(page, "kaas-2 crashed: partitions of orders had no consumer for 3 s");
   assert.deepEqual((await costs(page))["Coordinator moves"], ["3"]);
 });
 
@@ -105,7 +105,7 @@ test("the headline names the timeout or election that took the time", async (t) 
   await choose(inspector, "Actions for search-1", "Stall");
   await assertHeadline(
     page,
-    /^search-1 stopped polling: \d partitions had no polling consumer for/,
+    /^search-1 stopped polling: \d partitions went unread for/,
     /^search-1 stopped polling, so the group waited for max\.poll\.interval\.ms \(300 s\)/,
   );
   await button(page, "Undo").click();
@@ -152,7 +152,7 @@ test("a rolling restart in both systems names the worse one, and counts the move
   await button(page, "Rolling restart").click();
   await assertHeadline(
     page,
-    /^Rolling restart of 3 brokers: kaas leaves partitions without a consumer for up to 3 s, and Apache Kafka does not$/,
+    /^Rolling restart of 3 brokers: kaas is worse than Apache Kafka, with 1,116 partition-seconds without a consumer instead of 0$/,
     /^kaas keeps members only in memory, so each move is a rebalance.* Only coordination is counted/,
   );
   await assertInViewport(page.locator(".story-answer .answer-limits").last());

@@ -211,7 +211,7 @@ test("a rule and its variant play one above the other, and the export has both w
   assert.deepEqual(exported.slice(start, start + onScreen.length), onScreen);
   assert.match(
     exported.slice(0, start).join("\n"),
-    /^No sweep: 4 stale groups instead of none.*Faulty rule · No sweep/s,
+    /^“No sweep” is worse than kaas, with 4 stale groups instead of 0.*Faulty rule · No sweep/s,
   );
 });
 
@@ -223,7 +223,7 @@ test("protocols and branches share the chart's clock", async (t) => {
   await choose(page, "Compare", "Rebalance protocols");
   await chart(page).nth(2).waitFor();
   const titles = () => chart(page).evaluateAll((plots) => plots.map((plot) => plot.ariaLabel.match(/\. (.*?):/)[1]));
-  assert.deepEqual(await titles(), ["Eager", "Cooperative", "KIP-848, with the broker's timeouts"]);
+  assert.deepEqual(await titles(), ["Eager", "Cooperative", "KIP-848 (broker's timeouts)"]);
   await page.getByRole("slider").fill("12000");
   const playheads = await page
     .locator(".playhead:not(.cluster-timeline *)")

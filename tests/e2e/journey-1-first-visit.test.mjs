@@ -53,7 +53,7 @@ test("each suggestion of the first screen plays its action", async (t) => {
   const page = await openPage(t);
   for (const [name, title] of [
     [/^Kill a broker/, TITLE],
-    [/^Restart all/, /^Rolling restart of 3 brokers: kaas leaves partitions without a consumer/],
+    [/^Restart all/, /^Rolling restart of 3 brokers: kaas is worse than Apache Kafka/],
   ]) {
     await page.getByRole("button", { name }).press("Enter");
     await assertHeadline(page, title);

@@ -25,10 +25,9 @@ test("journey 2: three clicks fail over pasted groups, one shows Apache Kafka an
   await showSystem(page, "Both");
   await assertHeadline(
     page,
-    "kaas-1 crashed: kaas leaves partitions without a consumer for up to 3 s, and Apache Kafka does not",
+    "kaas-1 crashed: kaas is worse than Apache Kafka, with 36 partition-seconds without a consumer instead of 0",
     /^kaas keeps members only in memory/,
   );
-  assert.match(await notes(page), /^First difference: groups move after .* Then consumers rebalance in kaas, but not/);
   for (const [system, broker] of [
     ["kaas", "kaas-2"],
     ["Apache Kafka", "broker-2"],

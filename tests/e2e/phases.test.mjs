@@ -77,16 +77,21 @@ test("the state diagram stays beside the sequence diagram, and records replace t
 test("a comparison of protocols says where the ranking turns, and why kaas has no KIP-848", async (t) => {
   const page = await withNewConsumer(t);
   await choose(page, "Compare", "Rebalance protocols");
-  await headline(page, /^Cooperative interrupts billing least/);
+  await headline(page, /^billing: Eager is worse than Cooperative/);
   await page.getByRole("combobox", { name: "Time to take over a partition (ms)" }).selectOption("0");
-  await headline(page, "Eager interrupts billing least: 0 partition-seconds instead of 6 with Cooperative");
+  await headline(
+    page,
+    "billing: Eager is better than Cooperative, with 0 partition-seconds without a consumer instead of 6",
+  );
   assert.match(await notes(page), /kaas has no KIP-848 run, because it does not serve ConsumerGroupHeartbeat/);
-  await assertInViewport(page.getByText(/Cooperative is usually better than Eager if a consumer needs about \d+ ms/));
+  await assertInViewport(page.getByText(/From about \d+ ms on, Cooperative is better than Eager/));
   await page.getByRole("combobox", { name: "Time to take over a partition (ms)" }).selectOption("2000");
-  await headline(page, /^Cooperative interrupts billing least/);
+  await headline(page, /^billing: Eager is worse than Cooperative/);
   await button(page, "Present").click();
   await page.locator(".present-dots button").last().click();
-  await page.locator(".present-step h1", { hasText: /^Cooperative interrupts billing least/ }).waitFor();
+  await page
+    .locator(".present-step h1", { hasText: /^In total, for billing: Eager is worse than Cooperative/ })
+    .waitFor();
   const costs = page.getByRole("group", { name: /^In total, for billing/ });
-  await costs.getByRole("img", { name: /^Partition-seconds without a consumer, Eager [1-9]/ }).waitFor();
+  await costs.getByRole("img", { name: /^Partition-seconds .*, Eager [1-9]/ }).waitFor();
 });

@@ -77,7 +77,7 @@ test("New starts from the given brokers, whose rolling restart is one edit in bo
   await brokerCard(page, "kaas-4").locator("[data-group]").first().waitFor();
   await showSystem(page, "Both");
   await button(page, "Rolling restart").click();
-  await assertHeadline(page, /^Rolling restart of 5 brokers: kaas leaves partitions without a consumer /);
+  await assertHeadline(page, /^Rolling restart of 5 brokers: kaas is worse than Apache Kafka/);
   assert.equal(await charts(page).count(), 2);
   await button(page, "Undo").click();
   await charts(page).first().waitFor({ state: "detached" });

@@ -73,7 +73,7 @@ test("the phases of a lost pin, with one's own groups, reach a document in at mo
   const captions = await allCaptions(page);
   for (const caption of [
     /^Controller writes v2/,
-    /^With 5 brokers, every group stays where it is/,
+    /^Scaled from 3 to 5 brokers.*kaas-4 stays empty/s,
     /payments.*moved.*Without its pin, payments is placed by its hash, which leads to kaas-\d/s,
   ]) {
     assert.ok(
@@ -151,7 +151,7 @@ test("the costs slide takes another figure, and the costs again", async (t) => {
   const page = await presentKill(await openPage(t));
   await goToStep(page, 3);
   await button(page, "Edit").click();
-  const costs = page.locator(".present-room").getByRole("img", { name: /^Partition-seconds without a consumer/ });
+  const costs = page.locator(".present-room").getByRole("img", { name: /^Longest pause of a partition/ });
   await costs.waitFor();
   await field(page, "Figure").selectOption({ label: "Brokers and groups" });
   await page.locator(".present-room").getByText("Route of").waitFor();
@@ -165,16 +165,14 @@ test("compared branches stay on every slide, also in a link", async (t) => {
   await choose(page, "Compare", /^Branches/);
   await presentKill(page);
   await goToStep(page, 2);
-  assert.match(await stepTitle(page).innerText(), /^kaas-1 crashed \(This run\)/);
+  assert.match(await stepTitle(page).innerText(), /^Up to “Kill kaas-1”: This run is worse than Branch 1/);
   await choose(page, "Share", "Copy link");
   await page.getByText("Link copied").waitFor();
   const reader = await openPage(t, { path: `/${new URL(await clipboard(page)).hash}` });
   await atStep(reader, 2);
   assert.match(await reader.locator(".present-room").innerText(), /This run.*Branch 1/s);
   await goToStep(reader, 3);
-  await reader
-    .getByRole("img", { name: /^Partition-seconds without a consumer, This run 72, Branch 1 no action$/ })
-    .waitFor();
+  await reader.getByRole("img", { name: /^Partition-seconds without a consumer, This run 72, Branch 1 0$/ }).waitFor();
 });
 
 test("an exported presentation opens on its first step", async (t) => {
@@ -208,10 +206,7 @@ test("unedited slides follow the history, and a comparison keeps both systems an
   await atStep(page, 1);
   assert.equal(await steps(page).count(), 3);
   await goToStep(page, 2);
-  assert.match(
-    await stepTitle(page).innerText(),
-    /^Rolling restart of 3 brokers: kaas leaves partitions without a consumer/,
-  );
+  assert.match(await stepTitle(page).innerText(), /^Rolling restart of 3 brokers: kaas is worse than Apache Kafka/);
   assert.match(await page.locator(".present-room").innerText(), /kaas.*Apache Kafka/s);
   await goToStep(page, 3);
   await page

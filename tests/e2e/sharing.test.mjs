@@ -108,6 +108,11 @@ test("the Markdown of a comparison states its difference", async (t) => {
   await openDesign(page);
   await showBadRules(page);
   await button(page, "Example: No sweep").click();
-  await page.getByRole("heading", { name: "No sweep: 4 stale groups instead of none" }).waitFor();
-  assert.match(await copied(page, "Copy as Markdown"), /^### No sweep: 4 stale groups instead of none$/m);
+  await page
+    .getByRole("heading", { name: "“No sweep” is worse than kaas, with 4 stale groups instead of 0" })
+    .waitFor();
+  assert.match(
+    await copied(page, "Copy as Markdown"),
+    /^### “No sweep” is worse than kaas, with 4 stale groups instead of 0$/m,
+  );
 });

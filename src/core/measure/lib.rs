@@ -8,6 +8,7 @@ pub mod arguments;
 pub mod deployment;
 pub mod experiment;
 pub mod explain;
+pub mod narrator;
 pub mod offset_rows;
 pub mod ownership;
 pub mod plan;

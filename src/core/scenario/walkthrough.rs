@@ -26,7 +26,7 @@ pub const SUBJECT_MAX: usize = 100;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Step {
-    /// The conclusion.
+    /// The conclusion. Without one, the narrator words the step.
     pub title: Text,
     /// The explanation, or the question.
     #[serde(skip_serializing_if = "is_default")]
@@ -40,6 +40,9 @@ pub struct Step {
     /// The phase at that time. By default the step shows the end of the millisecond.
     #[serde(skip_serializing_if = "is_default")]
     pub phase: Option<PhaseKind>,
+    /// Which of several such phases at that time, from 0.
+    #[serde(rename = "phaseIndex", skip_serializing_if = "is_default")]
+    pub phase_index: Option<usize>,
     /// The time from which it plays. By default it is that of the previous step.
     #[serde(skip_serializing_if = "is_default")]
     pub from: Option<Millis>,
@@ -86,9 +89,9 @@ pub struct Made {
     pub subject: String,
     /// The digest of the design and the cluster that the step showed.
     pub run: u32,
-    /// The digest of the computed title.
+    /// The digest of the title before any edit.
     pub title: u32,
-    /// The digest of the computed text.
+    /// The digest of the text before any edit.
     pub text: u32,
     /// The digest of the chosen figure and its group.
     pub figure: u32,
@@ -222,7 +225,7 @@ pub enum PhaseKind {
 pub enum Text {
     /// The same in every language.
     Plain(String),
-    /// One text per language.
+    /// One text per language. An empty one has not been written, and the other stands for it.
     Translated {
         /// English.
         en: String,
@@ -286,9 +289,33 @@ impl Text {
     /// The text for a reader of this language, with its placeholders.
     #[must_use]
     pub fn get(&self, locale: Locale) -> &str {
+        let all = [locale, Locale::English, Locale::Chinese].map(|own| self.written_in(own));
+        all.into_iter().find(|text| !text.is_empty()).unwrap_or_default()
+    }
+
+    /// Like [`Self::get`], but empty if only the other language has a text.
+    #[must_use]
+    pub fn written_in(&self, locale: Locale) -> &str {
         match (self, locale) {
             (Self::Plain(text) | Self::Translated { en: text, .. }, Locale::English)
             | (Self::Plain(text) | Self::Translated { zh: text, .. }, Locale::Chinese) => text,
+        }
+    }
+
+    /// Changes what has been written.
+    #[must_use]
+    pub fn map(&self, change: impl Fn(&str) -> String) -> Self {
+        match self {
+            Self::Translated { .. } if !self.get(Locale::English).is_empty() => {
+                Self::translated(|locale| {
+                    Some(self.written_in(locale))
+                        .filter(|own| !own.is_empty())
+                        .map(&change)
+                        .unwrap_or_default()
+                })
+            }
+            Self::Translated { .. } => Self::Translated { en: change(""), zh: String::new() },
+            Self::Plain(text) => Self::Plain(change(text)),
         }
     }
 }

@@ -255,6 +255,11 @@ impl ActionKind {
         !matches!(self, Self::Request { .. } | Self::Wait | Self::SetManual(true))
     }
 
+    /// Whether it starts or changes consumers.
+    pub(super) const fn is_of_consumers(&self) -> bool {
+        matches!(self, Self::Consumer { .. } | Self::AddConsumers { .. })
+    }
+
     /// Whether it changes the number of brokers.
     pub(super) const fn scales(&self) -> bool {
         matches!(self, Self::AddBrokers(_) | Self::RemoveBrokers(_))

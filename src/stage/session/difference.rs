@@ -4,9 +4,7 @@
 //! This compares only whether and when each reaches a few milestones after an action.
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
 
-use orrery_model::base::sort::Sort;
 use orrery_model::base::time::Millis;
 use orrery_model::protocol::api::consumer_group::MemberState;
 use orrery_model::protocol::api::{ApiKey, ErrorCode};
@@ -20,26 +18,9 @@ use super::{ActionKind, Run, Runs, Session};
 /// Smaller differences in time are ignored.
 const TOLERANCE_MS: Millis = 1_000;
 
-/// A milestone that only one system reaches, or that they reach at different times.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Difference {
-    /// The milestone.
-    pub milestone: Milestone,
-    /// The virtual time at which the first system reaches it.
-    pub at: Millis,
-    /// The group with which it does so.
-    pub group: Option<Arc<str>>,
-    /// How many ms after the action kaas reaches it, if it does.
-    pub kaas: Option<Millis>,
-    /// How many ms after the action Apache Kafka reaches it, if it does.
-    pub kafka: Option<Millis>,
-    /// If this is a difference in time, the first milestone that only one system reaches.
-    pub next: Option<Box<Difference>>,
-}
-
 /// A consequence of an action.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Milestone {
+enum Milestone {
     /// A broker rejects the consumer protocol.
     Unsupported,
     /// Groups change coordinator.
@@ -55,41 +36,32 @@ pub enum Milestone {
 }
 
 impl Session {
-    /// How the two systems first differ after the action at the position, if both are simulated.
+    /// When the two systems first differ after the action at the position, if both are simulated.
     #[must_use]
-    pub fn first_difference(&self) -> Option<Difference> {
-        self.difference.get_or_init(|| self.find_difference()).clone()
+    pub fn first_difference(&self) -> Option<Millis> {
+        *self.difference.get_or_init(|| self.find_difference())
     }
 
-    fn find_difference(&self) -> Option<Difference> {
+    fn find_difference(&self) -> Option<Millis> {
         let Runs::Both([kaas, kafka]) = &self.runs else {
             return None;
         };
         let kind = &self.started().next_back().filter(|action| !action.is_setup())?.kind;
         let first = self.timeline.baseline(self.actions_started());
-        let start = self.actions().get(first)?.at;
+
         let [kaas_from, kafka_from] = self.timeline.frames_before(first);
         let [kaas_to, kafka_to] = self.timeline.frames_before(self.actions_started());
         let kaas = milestones(kaas, kind, kaas_from, kaas_to);
         let kafka = milestones(kafka, kind, kafka_from, kafka_to);
-        let differences = kaas.iter().chain(&kafka).map(|(milestone, event)| Difference {
-            milestone: *milestone,
-            at: event.at,
-            group: event.group.clone(),
-            kaas: kaas.get(milestone).map(|event| event.at - start),
-            kafka: kafka.get(milestone).map(|event| event.at - start),
-            next: None,
-        });
-        let gap = |found: &Difference| Some(found.kaas?.abs_diff(found.kafka?));
-        let mut differences: Vec<_> =
-            differences.filter(|found| gap(found).is_none_or(|gap| gap >= TOLERANCE_MS)).collect();
-        differences.order_by_key(|found| (found.at, found.milestone));
-        let mut differences = differences.into_iter();
-        let mut earliest = differences.next()?;
-        if gap(&earliest).is_some() {
-            earliest.next = differences.find(|found| gap(found).is_none()).map(Box::new);
-        }
-        Some(earliest)
+        let differs = |milestone| {
+            let both = kaas.get(milestone).zip(kafka.get(milestone));
+            both.is_none_or(|(one, other)| one.at.abs_diff(other.at) >= TOLERANCE_MS)
+        };
+        kaas.iter()
+            .chain(&kafka)
+            .filter(|(milestone, _)| differs(milestone))
+            .map(|(_, event)| event.at)
+            .min()
     }
 }
 

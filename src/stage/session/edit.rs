@@ -193,7 +193,11 @@ impl Session {
         let destination = match self.undoable() {
             Some(Change::Insert { index, actions }) => Destination::Latest {
                 actions: *index,
-                at: actions.first().map_or(0, |action| action.at),
+                // A request interrupts another action. Once that has played on, its result is where the user was.
+                at: actions.first().map_or(0, |action| match action.kind {
+                    ActionKind::Request { .. } if action.at < self.now() => Millis::MAX,
+                    _ => action.at,
+                }),
             },
             _ => self.here(),
         };

@@ -82,14 +82,14 @@ pub use orrery_scenario::Variation;
 pub use action::is_command;
 pub use action::{Action, ActionKind, ConsumerChange, TopicChange};
 pub use answer::{
-    Brief, Caption, CausedMove, Contrast, Headline, MainCost, RiskyMoves, ScenarioAnswer,
-    SoleAction, consumer_failure, told_time,
+    Account, Brief, CausedMove, Headline, MainCost, RiskyMoves, ScenarioAnswer, SoleAction,
+    consumer_failure, told_time,
 };
 pub use assignment::{AssignmentCheck, UnknownBroker};
 pub use checkpoint::Checkpoint;
 pub use consumers::{default_settings, id_prefix};
 pub use design::{DesignChange, TIMERS, TimedDesign, VERSION};
-pub use difference::{Difference, Milestone};
+
 pub use edit::{Edit, FAILOVER_MS, NewGroups, REBALANCE_MS};
 pub use effects::SideEffects;
 pub use error::SessionError;
@@ -134,7 +134,7 @@ pub struct Session {
     position: Position,
     playing: Option<Playing>,
     /// Caches the first difference of the action at the position.
-    difference: Arc<OnceLock<Option<Difference>>>,
+    difference: Arc<OnceLock<Option<Millis>>>,
     branches: Arc<Vec<Session>>,
     /// Whether it is a scenario file that has not been changed since it was opened.
     is_as_opened: bool,

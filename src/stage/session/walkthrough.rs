@@ -23,9 +23,6 @@ use super::variation::{real_rules, varied, varied_starts};
 use super::{Action, ActionKind, Change, Job, Phase, Session, SessionError, Variation};
 use crate::{PhaseKind, keys};
 
-/// A history with more phases is presented with one step per action.
-const PHASE_STEPS_MAX: usize = 40;
-
 /// The most that the copies of compared scenarios take in a walkthrough. The rest of a file is for the history.
 const COPIES_BYTES_MAX: usize = scenario::FILE_MAX / 2;
 
@@ -235,54 +232,23 @@ impl Session {
         }
     }
 
-    /// Like [`Session::suggested_steps`], with a step per phase. The last phase of an action is
-    /// shown at the action's end. A long history keeps one step per action.
-    pub fn suggested_phases(&self) -> impl Iterator<Item = (Step, Self)> {
-        let is_short = self.timeline.phases.len() <= PHASE_STEPS_MAX;
-        let actions = self.suggested_steps().enumerate();
-        actions.flat_map(move |(index, (mut last, end))| {
-            let phases = if index == 0 { &[] } else { end.phases() };
-            if let Some(first) = phases.first() {
-                let scene = end.primary().scene();
-                let group = first.group.as_deref().filter(|id| scene.group(id).is_some());
-                last.group = group.map(str::to_owned).or(last.group);
-            }
-            let is_in_primary =
-                |phase: &Phase| phase.flavor.is_none_or(|flavor| flavor == end.primary().flavor());
-            let mut shown = Vec::from_iter(
-                phases.iter().enumerate().filter(|(_, phase)| is_short && is_in_primary(phase)),
-            );
-            shown.pop();
-            let steps = shown.into_iter().map(|(index, phase)| {
-                let mut session = end.clone();
-                session.seek_phase(index);
-                let exists = |id: &String| session.primary().scene().group(id).is_some();
-                let group = last.group.clone().filter(exists);
-                let figure = group.as_ref().map_or(FigureKind::Cluster, |_| last.figure);
-                (Step { phase: Some(phase.kind), figure, group, ..session.step_here() }, session)
-            });
-            let mut steps = Vec::from_iter(steps);
-            steps.push((last, end));
-            steps
-        })
-    }
-
     /// Pauses where a step is shown.
     pub fn seek_step(&mut self, step: &Step) {
         self.seek_within(
             step.at.unwrap_or(Millis::MAX),
             step.actions.filter(|_| step.at.is_some()),
         );
-        // One instant can have several phases of a kind. The caption then tells which one is meant.
-        let is_named = |phase: &Phase| names_phase(self, step, phase);
         let is_in_primary =
             |phase: &Phase| phase.flavor.is_none_or(|flavor| flavor == self.primary().flavor());
         let phases = self.phases().iter().enumerate();
-        let same =
+        let mut same =
             phases.filter(|(_, phase)| (Some(phase.kind), phase.at) == (step.phase, self.now()));
-        if let Some((index, _)) =
-            same.min_by_key(|(_, phase)| (!is_named(phase), !is_in_primary(phase)))
-        {
+        let shown = match step.phase_index {
+            Some(index) => same.nth(index),
+            None => same
+                .min_by_key(|(_, phase)| (!names_phase(self, step, phase), !is_in_primary(phase))),
+        };
+        if let Some((index, _)) = shown {
             self.seek_phase(index);
         }
     }
@@ -316,8 +282,8 @@ fn merged(object: Json, fields: &Map<String, Value>) -> Json {
     fields.iter().fold(object, |object, (key, value)| with(object, key, value.clone().into()))
 }
 
-/// Whether the caption of a step quotes a phase. A stored step has only the time and the kind of
-/// its phase, which several phases can share.
+/// Whether the caption of a step quotes a phase. A step that was stored without the index of its phase has only
+/// the time and the kind, which several phases can share.
 fn names_phase(session: &Session, step: &Step, phase: &Phase) -> bool {
     let quotes = |text: &Text, part: Option<Message>| {
         part.is_some_and(|part| text.get(Locale::English).contains(&part.text()))

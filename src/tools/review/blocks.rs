@@ -8,7 +8,7 @@ use orrery_verify::matrix::{Column, Matrix};
 use orrery_verify::offsets::situation::{Situation, Table};
 use orrery_verify::sequence::{Run, design_name};
 
-use crate::{Comparison, Distribution, Picture, Side, keys};
+use crate::{Comparison, Distribution, Metric, Picture, Side, Trend, keys};
 
 impl Comparison {
     /// The pictures as tables, and all rows. The conclusion is a heading of this level.
@@ -21,11 +21,13 @@ impl Comparison {
         )
     }
 
-    /// What follows the conclusion. The costs of each event and the guarantees are there only if all is wanted.
+    /// What follows the conclusion. Unless all is wanted, it has no guarantees, and of the costs only moves that differ, with what is worse.
     #[must_use]
     pub fn blocks(&self, pictures: &[Picture], layout: Layout) -> Vec<Block> {
         let text = |message: &Message| message.text_in(layout.locale);
-        let mut blocks = vec![Block::line(text(&self.scope), None)];
+        let mut blocks = Vec::from_iter(
+            self.population.iter().chain([&self.scope]).map(|own| Block::line(text(own), None)),
+        );
         let changes = self
             .changes
             .iter()
@@ -46,9 +48,13 @@ impl Comparison {
         });
         blocks.extend(layout.section(keys::REVIEW_DIFFERENCES, differences));
         blocks.extend(pictures.iter().flat_map(|picture| picture.blocks(layout)));
+        let rows = self.events.iter().flat_map(|event| &event.rows);
+        let mut moves = rows.filter(|row| row.measure == Metric::Moves).map(|row| &row.values);
+        if layout.all || moves.any(|[kaas, own]| kaas != own) {
+            blocks.extend(self.event_blocks(layout));
+        }
         if layout.all {
-            blocks
-                .extend(self.event_blocks(layout).into_iter().chain(self.guarantee_blocks(layout)));
+            blocks.extend(self.guarantee_blocks(layout));
         }
         blocks.extend(layout.section(
             keys::REVIEW_UPGRADE,
@@ -77,7 +83,11 @@ impl Comparison {
                     .iter()
                     .map(|own| Block::line(format!("{title}: {}", text(own)), Style::Warning)),
             );
-            for row in &event.rows {
+            for row in event.rows.iter().filter(|row| {
+                layout.all
+                    || row.measure == Metric::Moves
+                    || row.is_shown && row.trend == Trend::Worse
+            }) {
                 let [kaas, own] = row.values.each_ref().map(|value| text(&value.text));
                 rows.push(vec![
                     std::mem::take(&mut title),

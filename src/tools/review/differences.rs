@@ -91,6 +91,10 @@ fn rank(entry: &Entry) -> Rank {
         (Topic::Guarantee(_), Side::Same) => Rank::StillBroken,
         (Topic::Guarantee(_), _) => Rank::KeptGuarantee,
         (Topic::Upgrade, _) => Rank::Upgrade,
+        // These depend on the names of the groups, and the hazard of an upgrade does not.
+        (Topic::Cost(Metric::OffsetsAtRisk | Metric::OffsetsAtRiskWithAssign, _), _) => {
+            Rank::Offsets
+        }
         (Topic::Cost(metric, _), _) => match metric.weight() {
             Weight::Lasting => Rank::LastingHarm,
             Weight::Pause | Weight::Repeats => Rank::Pause,
@@ -208,7 +212,9 @@ impl Facts<'_> {
         };
         let follows = |event, measure, trend| match measure {
             Metric::OffsetsAtRisk | Metric::OffsetsAtRiskWithAssign => {
-                trend == Trend::Better || has_trend(event, Metric::Moves, trend)
+                let is_told = measure != Metric::OffsetsAtRisk
+                    && has_trend(event, Metric::OffsetsAtRisk, trend);
+                is_told || trend == Trend::Better || has_trend(event, Metric::Moves, trend)
             }
             Metric::BusiestAfterwards => {
                 event != Event::RollingRestart && has_trend(event, Metric::Busiest, trend)

@@ -8,10 +8,7 @@ use orrery_verify::offsets::situation::{Column, Situation};
 use serde::Serialize;
 
 use crate::upgrade::disputed_groups;
-use crate::{Event, Metric, Outcome, Question, Review};
-
-/// Counts of groups that chance has placed, and that differ by fewer standard deviations, are the same.
-const DEVIATIONS: u64 = 3;
+use crate::{Event, Metric, Outcome, Population, Question, Review};
 
 /// How a design compares with kaas.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, strum::IntoStaticStr)]
@@ -34,10 +31,8 @@ pub(crate) struct Pair {
     pub(crate) generated: Option<[u64; 2]>,
     /// Those that decide, as they were measured.
     pub(crate) measured: [Measured; 2],
-    /// Whether the design places groups on other brokers, so that chance decides which of them an event affects.
-    is_reshuffled: bool,
-    /// Whether the design changes how offsets are loaded or committed.
-    is_repair: bool,
+    /// Whether it says nothing of the generated groups, because the event has spared the cluster's own in one design.
+    is_chance: bool,
 }
 
 /// One guarantee, for kaas and then for the design.
@@ -58,38 +53,16 @@ pub(crate) struct Facts<'r> {
     pub(crate) offsets: [Option<&'r Column>; 2],
 }
 
-/// Whether chance explains the difference between two counts of groups.
-pub(crate) const fn is_within_chance(first: u64, second: u64) -> bool {
-    first.abs_diff(second).pow(2) <= DEVIATIONS.pow(2) * (first + second)
-}
-
 impl Pair {
     pub(crate) fn deciding(self) -> [u64; 2] {
         self.generated.unwrap_or(self.own)
     }
 
     pub(crate) fn trend(self) -> Trend {
-        let [kaas, design] = self.deciding();
-        let has_zero = kaas.min(design) == 0;
-        let is_likely = is_within_chance(kaas, design);
-        let is_chance = match self.measure {
-            Metric::LongestPause | Metric::LongestOutage | Metric::RepeatedPerMove => {
-                self.is_reshuffled && has_zero
-            }
-            Metric::IdleBrokers => self.is_reshuffled && self.generated.is_none(),
-            _ if self.generated.is_some() => !has_zero && is_likely,
-            Metric::Busiest | Metric::BusiestAfterwards | Metric::Moves => {
-                self.is_reshuffled && is_likely
-            }
-            Metric::OffsetsAtRisk | Metric::OffsetsAtRiskWithAssign => {
-                self.is_reshuffled && is_likely && !(self.is_repair && design == 0)
-            }
-            _ => false,
-        };
         let [kaas, design] = self.measured;
         match design.compared_with(kaas) {
-            std::cmp::Ordering::Less if !is_chance => Trend::Better,
-            std::cmp::Ordering::Greater if !is_chance => Trend::Worse,
+            std::cmp::Ordering::Less if !self.is_chance => Trend::Better,
+            std::cmp::Ordering::Greater if !self.is_chance => Trend::Worse,
             _ => Trend::Same,
         }
     }
@@ -120,26 +93,20 @@ impl Verdicts<'_> {
 }
 
 impl Review {
-    pub(crate) fn facts(&self, design: TimedDesign) -> Facts<'_> {
+    pub(crate) fn facts(&self, design: TimedDesign, population: Population) -> Facts<'_> {
         let both = [design.released(), design];
         let outcomes = Event::ALL.map(|event| (event, both.map(|own| self.outcome(own, event))));
         let disputed = self.trial(design).map_or((0, None), |trial| trial.disputed);
-        let (mut pairs, is_reshuffled) = (Vec::new(), disputed.0 > 0 || moves_others(disputed));
+        let has_generated = population == Population::Generated && disputed.1.is_some();
+        let (mut pairs, is_reshuffled) = (Vec::new(), has_generated && moves_others(disputed));
         for (event, outcomes) in outcomes {
             if let [Some(Ok(kaas)), Some(Ok(own))] = outcomes {
-                pairs.extend(kaas.own.keys().filter_map(|measure| {
-                    pair(
-                        event,
-                        *measure,
-                        [kaas, own],
-                        is_reshuffled,
-                        design.design.changes_offsets(),
-                    )
-                }));
+                let pair = |measure: &Metric| {
+                    pair(event, *measure, [kaas, own], has_generated, is_reshuffled)
+                };
+                pairs.extend(kaas.own.keys().filter_map(pair));
             }
         }
-        let has_same_commits = !moves_others(disputed) && design.keeps_pace();
-        pairs.retain(|pair| pair.measure != Metric::RepeatedPerMove || has_same_commits);
         let [kaas, own] = both.map(|own| {
             let reports = Question::about(own.design).map(|question| self.searched(question));
             let reports = reports.into_iter().collect::<Option<Vec<_>>>();
@@ -177,8 +144,8 @@ impl Review {
     }
 }
 
-/// Whether a design places a few groups otherwise than kaas. Chance then decides which consumers move, and what they repeat.
-pub(crate) const fn moves_others(disputed: (u32, Option<u32>)) -> bool {
+/// Whether a design places a few groups otherwise than kaas. Chance then decides which consumers move.
+const fn moves_others(disputed: (u32, Option<u32>)) -> bool {
     matches!(disputed, (_, Some(1..)))
 }
 
@@ -186,8 +153,8 @@ fn pair(
     event: Event,
     measure: Metric,
     [kaas, design]: [&Outcome; 2],
+    has_generated: bool,
     is_reshuffled: bool,
-    is_repair: bool,
 ) -> Option<Pair> {
     let generated = kaas.generated.get(&measure).zip(design.generated.get(&measure));
     let own = [*kaas.own.get(&measure)?, *design.own.get(&measure)?];
@@ -198,16 +165,20 @@ fn pair(
             && values(*counts) == [0, 0]
             && values(own) != [0, 0]
     };
-    let generated =
-        generated.map(|(kaas, design)| [*kaas, *design]).filter(|counts| !is_unseen(counts));
+    let generated = generated
+        .map(|(kaas, design)| [*kaas, *design])
+        .filter(|counts| has_generated && !is_unseen(counts));
+    // Of brokers, the generated groups give the number itself.
+    let sampled = |own: Measured| if measure == Metric::IdleBrokers { own } else { own.sampled() };
     Some(Pair {
         event,
         measure,
         own: values(own),
         generated: generated.map(values),
-        measured: generated.unwrap_or(own),
-        is_reshuffled,
-        is_repair,
+        measured: generated.map_or(own, |both| both.map(sampled)),
+        is_chance: is_reshuffled
+            && matches!(measure, Metric::LongestPause | Metric::LongestOutage)
+            && values(own).contains(&0),
     })
 }
 

@@ -57,7 +57,7 @@ pub use self::words::{Comparison, EventRows, GuaranteeRow, Row, Value};
 pub use orrery_measure::experiment::Metric;
 
 /// The costs of each event, the worst kind first.
-const METRICS: [Metric; 13] = [
+const METRICS: [Metric; 12] = [
     Metric::OffsetsAtRisk,
     Metric::OffsetsAtRiskWithAssign,
     Metric::Skipped,
@@ -70,7 +70,6 @@ const METRICS: [Metric; 13] = [
     Metric::Busiest,
     Metric::LongestPause,
     Metric::LongestOutage,
-    Metric::RepeatedPerMove,
 ];
 
 /// A metric that the trace does not show is absent.

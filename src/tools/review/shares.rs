@@ -1,5 +1,7 @@
 //! Each broker's share of the groups at a few stages, in kaas and in a design.
 
+use orrery_measure::experiment::{Coordination, Metric, Trace, is_within_chance};
+use std::cmp::Ordering;
 use std::sync::Arc;
 
 use orrery_measure::answer::{Amount, Tone};
@@ -13,7 +15,6 @@ use orrery_model::kaas::movement::Handover;
 use orrery_model::protocol::rules::Rules;
 use orrery_session::{Session, SessionError, TimedDesign};
 
-use crate::facts::is_within_chance;
 use crate::generated::GENERATED_GROUPS;
 use crate::{Event, Review, Script, keys};
 
@@ -158,9 +159,10 @@ impl Review {
             )
         };
         let names = [keys::REVIEW_COLUMN_KAAS, keys::REVIEW_COLUMN_DESIGN].map(Message::new);
-        let row =
-            |one: &Played| stages.iter().map(|stage| one.distribution(*stage, kaas)).collect();
-        let own_groups = u64_of(stage.cluster.primary().scene().groups.len());
+        let row = |one: &Played| {
+            stages.iter().map(|stage| one.distribution(*stage, kaas, generated.is_some())).collect()
+        };
+        let own_groups = self.size_of(Population::Own);
         let populations = [
             (
                 Population::Generated,
@@ -268,7 +270,7 @@ impl Played {
         }
     }
 
-    fn distribution(&self, stage: Stage, kaas: &Self) -> Distribution {
+    fn distribution(&self, stage: Stage, kaas: &Self, is_generated: bool) -> Distribution {
         let loads = self.loads(stage);
         let bar = |(broker, groups, moved): &(Arc<str>, Option<u64>, u64)| {
             let others = loads.iter().filter(|(other, ..)| other != broker);
@@ -291,7 +293,10 @@ impl Played {
             let text = Message::new(keys::REVIEW_STAGE_EMPTY).with("broker", shown(&bar.broker));
             (text, Tone::Error)
         });
-        Distribution { notes: self.note(stage, kaas).into_iter().chain(empty).collect(), bars }
+        Distribution {
+            notes: self.note(stage, kaas, is_generated).into_iter().chain(empty).collect(),
+            bars,
+        }
     }
 
     fn receivers(&self) -> usize {
@@ -299,12 +304,18 @@ impl Played {
         moved.filter_map(|one| one.handover.to.as_ref()).into_set().len()
     }
 
-    fn note(&self, stage: Stage, kaas: &Self) -> Option<(Message, Tone)> {
-        let (moves, usual) = (self.moves(stage), kaas.moves(stage));
-        let tone = match moves < usual {
-            _ if is_within_chance(moves, usual) => Tone::Neutral,
-            true => Tone::Ok,
-            false => Tone::Error,
+    fn note(&self, stage: Stage, kaas: &Self, is_generated: bool) -> Option<(Message, Tone)> {
+        let measured = |own: &Self| {
+            let coordination =
+                Coordination { moves: own.moves(stage).try_into().ok(), ..Coordination::default() };
+            let moves = Metric::Moves.of(&Trace { coordination, ..Trace::default() })?;
+            Some(if is_generated { moves.sampled() } else { moves })
+        };
+        let moves = self.moves(stage);
+        let tone = match measured(self)?.compared_with(measured(kaas)?) {
+            Ordering::Less => Tone::Ok,
+            Ordering::Equal => Tone::Neutral,
+            Ordering::Greater => Tone::Error,
         };
         Some(match stage {
             Stage::Before => return None,

@@ -183,7 +183,7 @@ impl Comparison {
     #[must_use]
     pub fn lead(&self) -> Vec<Message> {
         let reason = (self.reason().or_else(|| self.cause.clone())).or_else(|| self.remedy());
-        reason.into_iter().chain(self.remarks.clone()).collect()
+        self.population.clone().into_iter().chain(reason).chain(self.remarks.clone()).collect()
     }
 
     /// For a release without a change, the repair that ends its losses.
@@ -200,8 +200,15 @@ impl Comparison {
     #[must_use]
     pub fn answer(&self) -> Option<Answer> {
         let mut answer = Answer::new(self.tone, self.conclusion.clone()?);
-        (answer.reason, answer.limits, answer.notes) =
-            (self.reason(), self.limits.clone(), self.remarks.clone());
+        (answer.reason, answer.limits, answer.notes) = (
+            self.population
+                .clone()
+                .into_iter()
+                .chain(self.reason())
+                .reduce(orrery_measure::answer::then),
+            self.limits.clone(),
+            self.remarks.clone(),
+        );
         Some(Answer { release: Some(self.version), ..answer })
     }
 

@@ -14,10 +14,12 @@ use orrery_session::{DesignChange, TimedDesign};
 use orrery_verify::explore::Verdict;
 use orrery_verify::offsets::situation::Table;
 
-use crate::differences::{Entry, Side, headline};
-use crate::facts::{Facts, Pair, Verdicts, moves_others};
+use crate::differences::{Entry, Side, Topic, headline};
+use crate::facts::{Facts, Pair, Verdicts};
 use crate::generated::{GENERATED_GROUPS, percent};
-use crate::{BOUNDS, Difference, Event, Line, Metric, Question, Review, Trend, event, keys};
+use crate::{
+    BOUNDS, Difference, Event, Line, Metric, Population, Question, Review, Trend, event, keys,
+};
 
 /// A design beside kaas. While the review runs, it has the rows that are known.
 #[derive(Clone, Debug, PartialEq)]
@@ -35,6 +37,8 @@ pub struct Comparison {
     pub differences: Vec<Difference>,
     /// Which of several changes causes the conclusion's cost, or else its gain.
     pub cause: Option<Message>,
+    /// Which groups the conclusion counts, if it counts any.
+    pub population: Option<Message>,
     /// What happens to stored offsets. It is known from the start.
     pub table: Arc<Table>,
     /// The most important thing that the design does to them.
@@ -111,14 +115,16 @@ impl GuaranteeRow {
 }
 
 impl Review {
+    /// Counts of groups are those of this population, or else of the cluster's only one.
     #[must_use]
-    pub fn comparison(&self) -> Comparison {
+    pub fn comparison(&self, population: Population) -> Comparison {
         let design = self.design();
-        let (facts, changes) = (self.facts(design), design.changes());
+        let (facts, changes) = (self.facts(design, population), design.changes());
         // A change that another overrides causes nothing.
         let effective =
             changes.iter().filter(|change| design.design.overriding(change.rule).is_none());
-        let alone = effective.map(|change| (change.clone(), self.facts(design.only(change))));
+        let alone =
+            effective.map(|change| (change.clone(), self.facts(design.only(change), population)));
         let (bundle, (tone, conclusion)) = (Bundle(alone.collect()), facts.conclusion());
         let differences = facts.differences();
         let [gain, cost] = headline(&differences);
@@ -139,6 +145,18 @@ impl Review {
             conclusion: facts.is_complete.then_some(conclusion),
             cause: cause(keys::REVIEW_COST_CAUSE, cost)
                 .or_else(|| cause(keys::REVIEW_GAIN_CAUSE, gain)),
+            population: [gain, cost].into_iter().flatten().find_map(|(topic, _)| {
+                let Topic::Cost(measure, event) = topic else { return None };
+                let own = facts
+                    .pair(event, measure)?
+                    .generated
+                    .map_or(Population::Own, |_| Population::Generated);
+                Some(
+                    Message::new(keys::REVIEW_COUNTED)
+                        .with("population", <&str>::from(own))
+                        .with("count", self.size_of(own)),
+                )
+            }),
             table: self.table.clone(),
             offsets_verdict: facts.offsets_verdict().0,
             lines: facts.lines(),
@@ -161,6 +179,16 @@ impl Review {
             limits: self.limits(&facts),
             changes_startup: changes_startup(design.design),
             changes,
+        }
+    }
+
+    pub(crate) fn size_of(&self, population: Population) -> u64 {
+        match population {
+            Population::Generated => GENERATED_GROUPS.into(),
+            Population::Own => self
+                .stage
+                .as_ref()
+                .map_or(0, |own| u64_of(own.cluster.primary().scene().groups.len())),
         }
     }
 
@@ -229,11 +257,7 @@ impl Review {
             (keys::REVIEW_LIMIT_STARTUP, changes_startup(design.design)),
             (keys::REVIEW_LIMIT_SNAPSHOT, self.is_snapshot()),
             (keys::REVIEW_LIMIT_NO_CONSUMERS, has(Metric::Moves) && !has(Metric::LongestPause)),
-            (keys::REVIEW_LIMIT_REPEATS, has(Metric::LongestPause) && moves_others(facts.disputed)),
-            (
-                keys::REVIEW_LIMIT_REPEATS_LATER,
-                has(Metric::LongestPause) && !moves_others(facts.disputed) && !design.keeps_pace(),
-            ),
+            (keys::REVIEW_LIMIT_REPEATS, has(Metric::LongestPause)),
             (keys::REVIEW_LIMIT_PAUSES, has(Metric::LongestPause)),
             (
                 keys::REVIEW_LIMIT_PROPOSAL,

@@ -27,9 +27,9 @@ test("a protocol that fails has a warning instead of numbers, in both languages"
   const args = [...SMALL, "--static-members", "--kill"];
   assert.match(
     cli(0, args).stdout,
-    /^The group does not recover under static KIP-848.*UNRELEASED_INSTANCE_ID.* 10 s +10 s +failed/s,
+    /^[^\n]*do not recover under KIP-848 \(static\).*UNRELEASED_INSTANCE_ID.* 10 s +10 s +failed/s,
   );
-  assert.match(cli(0, [...args, "--lang=zh"]).stdout, /^消费者组在 KIP-848.* 10 秒 +10 秒 +失败/s);
+  assert.match(cli(0, [...args, "--lang=zh"]).stdout, /^[^\n]*KIP-848.* 10 秒 +10 秒 +失败/s);
 });
 
 test("the command shows repeated records, and its assumptions only with --all", () => {
@@ -48,9 +48,9 @@ test("the command shows repeated records, and its assumptions only with --all", 
 });
 
 test("listener time reverses the ranking, and the result has a range", () => {
-  assert.match(compareDeployment().answer.conclusion, / s under eager$/);
+  assert.match(compareDeployment().answer.conclusion, /: Eager is best/);
   const result = compareDeployment({ assignMs: 500, revokeMs: 10 });
-  assert.match(result.answer.conclusion, / s under KIP-848$/);
+  assert.match(result.answer.conclusion, /: KIP-848 is best/);
   for (const { minUnconsumedMs, unconsumedMs, maxUnconsumedMs } of result.outcomes)
     assert.ok(minUnconsumedMs < unconsumedMs && unconsumedMs < maxUnconsumedMs);
   const { stdout } = cli(0, ["deploy", "--assign-ms=500", "--revoke-ms=10", "--format=json"]);

@@ -39,6 +39,6 @@ test("the groups at risk are listed under their brokers in either system", () =>
 
 test("the deployment is compared and drawn", () => {
   const path = join(folder(), "deployment.svg");
-  assert.match(run("deployment", path).stdout, /the average partition pauses .* under eager/);
+  assert.match(run("deployment", path).stdout, /Eager is best, with the average partition paused/);
   assert.match(readFileSync(path, "utf8"), /<svg .*<\/svg>/s);
 });

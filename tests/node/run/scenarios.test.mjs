@@ -181,8 +181,8 @@ test("run tells what one scenario has cost, and its phases", () => {
       "c-1 crashed without leaving, so the coordinator waited for session.timeout.ms (45 s) from the last contact.",
       "",
       "All groups, whole run, at 5 records/s per partition",
-      "Records processed twice 10",
       "Records skipped 0",
+      "Records processed twice 10",
       "",
       "00:22.0 Consumer c-1 crashes.",
       "01:06.0 The session timeout expires. A rebalance begins. A heartbeat tells the other members to rejoin. All members have joined. The group is stable again.",
@@ -201,7 +201,7 @@ test("a failed run says so first, and ends with the failed expectation", () => {
 test("twin starts with the worse system", () => {
   const head = { flavor: "kaas", clock: "auto", elections: "auto" };
   const { lines } = told(["twin"], [{ at: 22000, cluster: "kill", broker: "kaas-1" }], head);
-  assert.equal(lines[0], "kaas-1 crashed: kaas leaves partitions without a consumer for up to 3 s, and Apache Kafka does not");
+  assert.equal(lines[0], "kaas-1 crashed: kaas is worse than Apache Kafka, with 12 partition-seconds without a consumer instead of 0");
 });
 
 /** Scenarios name a folder beside them; the samples are kept as archives. */

@@ -1,7 +1,7 @@
 //! The figures of an answer.
 
 use orrery_model::base::duration;
-use orrery_model::base::messages::Message;
+use orrery_model::base::messages::{Message, grouped};
 
 use super::{Metric, Side};
 use crate::keys;
@@ -119,6 +119,16 @@ impl Amount {
             _ => duration::approximate(ms),
         };
         Self::worded(Some(ms), text)
+    }
+
+    /// A length of time in seconds, with a decimal where whole ones would hide a difference.
+    #[must_use]
+    pub fn seconds(ms: u64) -> Self {
+        let seconds = match ms {
+            1..9_950 => duration::tenths(ms),
+            _ => grouped(duration::seconds(ms)),
+        };
+        Self::worded(Some(ms), Message::new(keys::DEPLOYMENT_SECONDS).with("seconds", seconds))
     }
 
     /// A range that is written as `text`.

@@ -81,6 +81,7 @@ async fn run<P: Progress>(
         (simulation.drain_events(), restarts.iter().map(|restart| &*restart.new).into_set());
     let trace = Trace {
         is_unsettled: !has_recovered(&simulation, &restarts, deployment.partitions),
+        partitions: deployment.partitions.into(),
         ..Trace::between(&before, &simulation, &events, |id| started.contains(id))
     };
     let marks = trace.marks.clone().unwrap_or_default();

@@ -327,7 +327,7 @@ pub async fn compare_options<P: Progress>(
     let protocol = |index: usize| RebalanceProtocol::ALL.get(index).copied();
     let mut comparison = DeploymentComparison {
         deployment: *deployment,
-        headline: keys::DEPLOYMENT_ANSWER_NONE.into(),
+        headline: keys::DEPLOYMENT_SUBJECT.into(),
         warnings: outcomes
             .iter()
             .filter_map(|outcome| verdict::warning(deployment, outcome))

@@ -4,7 +4,7 @@
 //! the member that polls last, and members with equal batches poll in step, so they hardly wait.
 
 use super::turn::find_turn;
-use super::{Measured, Metric, Ranking, Table, Turn};
+use super::{Column, Measured, Metric, Ranking, Table, Turn};
 
 /// The default. A real batch varies at least so much with its number of records and with the services that it calls.
 pub const POLL_VARIATION_PERCENT: u32 = 30;
@@ -28,19 +28,6 @@ pub struct ConsumerExperiment {
     pub opposite: Table,
     pub ranking: Ranking,
     pub turn: Turn,
-}
-
-/// How the variant with the best median compares with the others.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Standing {
-    /// The group does not recover under this variant, although the brokers offer its protocol.
-    Failure(usize),
-    /// This variant beats all winners if batches have the opposite variation.
-    Depends(usize),
-    /// Every run of the best variant is better than every run of this one, which is the worst.
-    Clear(usize),
-    /// The best variant is not clearly better than even this one, which is the worst.
-    Tie(usize),
 }
 
 /// The variation with which a winner is checked: none for batches that vary, and the default for equal ones.
@@ -81,27 +68,15 @@ impl ConsumerExperiment {
     #[must_use]
     pub fn has_winner(table: &Table) -> bool {
         let Ranking { order, winners } = table.ranking(METRIC);
-        winners.len() < order.len() || failed(table, &order).is_some()
-    }
-
-    /// The variant with the best median, and its standing. `None` if the group recovers under none.
-    #[must_use]
-    pub fn standing(&self) -> Option<(usize, Standing)> {
-        let Ranking { order, winners } = &self.ranking;
-        let (best, worst) = (*order.first()?, *order.last()?);
-        let standing = if let Some(failed) = failed(&self.table, order) {
-            Standing::Failure(failed)
-        } else if winners.contains(&worst) {
-            Standing::Tie(worst)
-        } else {
-            self.rival(winners).map_or(Standing::Clear(worst), Standing::Depends)
-        };
-        Some((best, standing))
+        let has_failed =
+            |(index, column): (usize, &Column)| !order.contains(&index) && !column.is_unsupported();
+        winners.len() < order.len()
+            || !order.is_empty() && table.columns.iter().enumerate().any(has_failed)
     }
 
     /// The variant with the best median under other batches, if even its worst run then beats the median of each winner.
     #[must_use]
-    pub fn rival(&self, winners: &[usize]) -> Option<usize> {
+    pub fn rival(&self) -> Option<usize> {
         let mut order = self.opposite.ranking(METRIC).order.into_iter();
         let best = order.find(|index| self.ranking.order.contains(index))?;
         let own = self.opposite.measured(best, METRIC)?;
@@ -110,7 +85,7 @@ impl ConsumerExperiment {
             ended(&self.opposite, *index)
                 .is_none_or(|other| other.rounded(other.value) > own.rounded(most))
         };
-        winners.iter().all(loses).then_some(best)
+        self.ranking.winners.iter().all(loses).then_some(best)
     }
 }
 
@@ -120,9 +95,4 @@ fn ended(table: &Table, column: usize) -> Option<Measured> {
 
 fn medians(table: &Table) -> Vec<Option<u64>> {
     Vec::from_iter((0..table.columns.len()).map(|column| Some(ended(table, column)?.value)))
-}
-
-fn failed(table: &Table, recovered: &[usize]) -> Option<usize> {
-    let mut columns = table.columns.iter().enumerate();
-    columns.position(|(index, column)| !recovered.contains(&index) && !column.is_unsupported())
 }

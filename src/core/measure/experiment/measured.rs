@@ -12,6 +12,8 @@ use crate::keys;
 
 /// Values that depend on timing or chance are the same if they differ by at most the larger one divided by this number.
 const NOISE_DIVISOR: u64 = 10;
+/// Samples that differ by fewer standard deviations are the same.
+const DEVIATIONS: u64 = 3;
 
 /// A count, or a time in milliseconds. Less is better.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -23,6 +25,8 @@ pub struct Measured {
     bound: Bound,
     noise: Noise,
     unit: Unit,
+    /// Whether it is a mean, which whole seconds would round away.
+    is_mean: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -42,8 +46,10 @@ enum Noise {
     None,
     /// By this much, or by a share of the value.
     Within(u64),
-    /// To any value above 0.
+    /// To any value, also to 0.
     Any,
+    /// The value counts groups with generated ids, and other ids would give another.
+    Sampled,
 }
 
 impl Measured {
@@ -54,6 +60,7 @@ impl Measured {
             bound: Bound::Exact,
             noise: Noise::None,
             unit: Unit::Count,
+            is_mean: false,
         }
     }
 
@@ -65,9 +72,25 @@ impl Measured {
         Self { noise: Noise::Within(most), ..self }
     }
 
-    /// Only whether it is 0 says anything about the variant.
-    pub(super) const fn by_chance(self) -> Self {
-        Self { noise: Noise::Any, ..self }
+    pub(super) const fn by_chance_if(self, applies: bool) -> Self {
+        if applies { Self { noise: Noise::Any, ..self } } else { self }
+    }
+
+    /// For a count among groups with generated ids.
+    #[must_use]
+    pub const fn sampled(self) -> Self {
+        Self { noise: Noise::Sampled, ..self }
+    }
+
+    /// `None` if there are no parts.
+    pub(super) fn mean(self, parts: u64) -> Option<Self> {
+        let value = self.value.checked_div(parts)?;
+        Some(Self { value, range: [value; 2], is_mean: true, ..self })
+    }
+
+    /// Whether the phase of timers alone decides it.
+    pub(crate) fn is_chance(self) -> bool {
+        self.noise == Noise::Any
     }
 
     pub(super) fn in_this_run_if(self, applies: bool) -> Self {
@@ -123,10 +146,12 @@ impl Measured {
         let ([_, high], [low, _]) = (self.range, other.range);
         self.rounded(high) < self.rounded(low)
             && match self.noise.max(other.noise) {
+                _ if self.is_chance() => false,
                 _ if self.rounded(high) == 0 => true,
                 Noise::None => true,
                 Noise::Within(most) => low - high > most.max(low / NOISE_DIVISOR),
                 Noise::Any => false,
+                Noise::Sampled => !is_within_chance(high, low),
             }
     }
 
@@ -140,6 +165,7 @@ impl Measured {
     #[must_use]
     pub fn amount(self) -> Amount {
         let amount = match (self.unit, self.range.map(|value| self.rounded(value))) {
+            _ if self.is_mean => Amount::seconds(self.value),
             (Unit::Ms, _) => Amount::time(self.value),
             (_, [low, high]) if low == high => Amount::count(low),
             (_, [low, high]) => Amount::range(
@@ -154,9 +180,16 @@ impl Measured {
                 is_lower_bound: true,
                 ..Amount::worded(amount.number, keys::COST_NOT_ENDED)
             },
+            (Bound::AtLeast, _) if self.value == 0 => Amount::unknown(),
             (Bound::AtLeast | Bound::Open, _) => amount.at_least_if(true),
         }
     }
+}
+
+/// Whether chance explains the difference between two counts of groups.
+#[must_use]
+pub const fn is_within_chance(first: u64, second: u64) -> bool {
+    first.abs_diff(second).pow(2) <= DEVIATIONS.pow(2) * (first + second)
 }
 
 #[cfg(test)]
@@ -175,6 +208,13 @@ mod tests {
             [Ordering::Equal; 3]
         );
         assert_eq!([order(0, 1_000), order(3_000, 9_000)], [Ordering::Less; 2]);
+    }
+
+    #[test]
+    fn what_the_phase_of_timers_decides_differs_only_from_a_certain_zero() {
+        let [none, some] = [0, 984].map(|count| Measured::exact(count).by_chance_if(true));
+        assert_eq!(none.compared_with(some), Ordering::Equal);
+        assert_eq!(Measured::exact(0).compared_with(some), Ordering::Less);
     }
 
     #[test]

@@ -29,6 +29,10 @@ pub enum Metric {
     OffsetsAtRiskWithAssign,
     /// Groups that have lost committed offsets.
     GroupsWithLostOffsets,
+    /// Groups for which a transaction has committed without storing its offsets.
+    GroupsWithDroppedOffsets,
+    /// Groups for which OffsetFetch has returned other offsets than the stored ones.
+    GroupsWithWrongOffsets,
     /// Committed offsets that no longer exist.
     LostOffsets,
     /// Records that no consumer processes.
@@ -55,6 +59,8 @@ pub enum Metric {
     ListedStaleGroups,
     /// Consumers that still wait to join at the end.
     WaitingConsumers,
+    /// The time for which every broker was down.
+    NoBroker,
     /// The longest time for which a partition was not consumed without a break.
     LongestPause,
     /// The sum of [`Self::Unconsumed`] and [`Self::Stalled`].
@@ -69,8 +75,6 @@ pub enum Metric {
     LongestOutage,
     /// Records that were processed more than once.
     Repeated,
-    /// [`Self::Repeated`] divided by the moves. The total would grow with the groups that happen to move.
-    RepeatedPerMove,
     /// New generations or, under the consumer protocol, target assignments.
     Rebalances,
     /// Partitions that running consumers had to give up.
@@ -161,14 +165,24 @@ impl Metric {
                     count(Some(trace.lost.len()))
                 })
             }
+            Self::GroupsWithDroppedOffsets => {
+                of_run(keys::COST_DROPPED_OFFSETS, Count, Lasting, |trace| {
+                    count(Some(trace.dropped.len()))
+                })
+            }
+            Self::GroupsWithWrongOffsets => {
+                of_run(keys::COST_WRONG_OFFSETS, Count, Lasting, |trace| {
+                    count(Some(trace.misread.len()))
+                })
+            }
+            Self::NoBroker => of_run(keys::COST_NO_BROKER, Ms, Pause, Trace::no_broker),
             Self::LostOffsets => of_run(keys::COST_LOST_OFFSETS, Count, Lasting, |trace| {
                 Some(Measured::exact(trace.marks.as_ref()?.lost_offsets))
             }),
             Self::Skipped => of_run(keys::COST_SKIPPED, Count, Lasting, Trace::skipped),
             Self::FailedConsumers => of_run(keys::COST_FAILED_CONSUMERS, Count, Lasting, |trace| {
-                count(Some(
-                    trace.marks.as_ref().map_or(trace.stopped.len(), |marks| marks.unstable),
-                ))
+                let failed = trace.stopped.len() + trace.unstarted.len();
+                count(Some(trace.marks.as_ref().map_or(failed, |marks| marks.unstable)))
             }),
             Self::UnservedGroups => of_run(keys::DIFF_COST_UNSERVED, Count, Lasting, |trace| {
                 count(Some(trace.unavailable.0))
@@ -232,9 +246,6 @@ impl Metric {
             }
             Self::LongestOutage => of_run(keys::COST_OUTAGE, Ms, Pause, Trace::longest_outage),
             Self::Repeated => of_run(keys::COST_REPEATED, Count, Repeats, Trace::repeated),
-            Self::RepeatedPerMove => {
-                of_run(keys::COST_REPEATED_PER_MOVE, Count, Repeats, Trace::repeated_per_move)
-            }
             Self::Rebalances => of_run(keys::COST_REBALANCES, Count, Moves, |trace| {
                 Some(Measured::exact(trace.marks.as_ref()?.rebalances))
             }),
@@ -247,7 +258,9 @@ impl Metric {
             Self::FailedRequests => of_run(keys::COST_FAILED_REQUESTS, Count, Moves, |trace| {
                 Some(Measured::exact(trace.marks.as_ref()?.impact.error_count()))
             }),
-            Self::MeanPause => given(keys::DEPLOYMENT_MEAN_PAUSE, Ms),
+            Self::MeanPause => of_run(keys::DEPLOYMENT_MEAN_PAUSE, Ms, Pause, |trace| {
+                trace.unconsumed()?.mean(trace.partitions)
+            }),
             Self::LongestRecovery => given(keys::PLAN_COST_RECOVERY, Ms),
             Self::UnconsumedRange => given(keys::DEPLOYMENT_SPREAD, PartitionSeconds),
             Self::MovedGroups => given(keys::DIFF_COST_MOVED, Count),
@@ -270,6 +283,12 @@ impl Metric {
     #[must_use]
     pub fn weight(self) -> Weight {
         self.declaration().weight
+    }
+
+    /// Whether consumers do not recover from it by themselves.
+    #[must_use]
+    pub fn is_lasting(self) -> bool {
+        self.weight() == Weight::Lasting
     }
 
     /// `None` if the trace does not show it.

@@ -60,7 +60,7 @@ impl Column {
     }
 
     /// Whether its brokers do not offer the protocol of its consumers.
-    pub(super) fn is_unsupported(&self) -> bool {
+    pub(crate) fn is_unsupported(&self) -> bool {
         let mut stopped = self.runs.iter().flat_map(|run| &run.stopped);
         stopped.any(|(_, error)| *error == ErrorCode::UnsupportedVersion)
     }

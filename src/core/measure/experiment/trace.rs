@@ -11,7 +11,7 @@ use orrery_model::protocol::event::{Cause, Event, EventKind};
 use orrery_model::protocol::group::GroupState;
 use orrery_model::sim::Simulation;
 
-use super::Measured;
+use super::{Measured, Metric};
 use crate::ownership::RecordCounts;
 use crate::ownership::disruption::Disruption;
 
@@ -19,6 +19,20 @@ use crate::ownership::disruption::Disruption;
 const HEARTBEAT_MS: Millis = 3_000;
 /// A kaas broker polls `assignment.json` once a second, so an outage varies by less than that.
 const POLL_WAIT_MS: Millis = 999;
+
+/// What can happen to consumers, the worst first.
+pub const HARMS: [Metric; 10] = [
+    Metric::GroupsWithLostOffsets,
+    Metric::GroupsWithDroppedOffsets,
+    Metric::GroupsWithWrongOffsets,
+    Metric::Skipped,
+    Metric::FailedConsumers,
+    Metric::UnservedGroups,
+    Metric::UnconsumedPartitions,
+    Metric::NoBroker,
+    Metric::Interrupted,
+    Metric::Repeated,
+];
 
 /// The facts from which every [metric](super::Metric) of a run is computed. A part that is `None` was not recorded.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -29,6 +43,16 @@ pub struct Trace {
     pub coordination: Coordination,
     /// The groups that have lost committed offsets.
     pub lost: Vec<Arc<str>>,
+    /// The groups of transactions that have committed without storing their offsets.
+    pub dropped: Vec<Arc<str>>,
+    /// The groups for which OffsetFetch has returned other offsets than the stored ones.
+    pub misread: Vec<Arc<str>>,
+    /// The consumers whose settings have kept them from starting.
+    pub unstarted: Vec<Arc<str>>,
+    /// How long every broker was down, if that has ended and has caused the longest pause.
+    pub no_broker_ms: Millis,
+    /// The number of partitions, if their mean pause is wanted.
+    pub partitions: u64,
     /// The consumers that an error has stopped.
     pub stopped: Vec<(Arc<str>, ErrorCode)>,
     /// The number of groups without a running coordinator at the end, and that of all groups.
@@ -98,6 +122,22 @@ impl Trace {
         }
     }
 
+    /// The amount of a metric, or 0 if the trace does not show it.
+    #[must_use]
+    pub fn value(&self, metric: Metric) -> u64 {
+        metric.of(self).map_or(0, |measured| measured.value)
+    }
+
+    /// The [`HARMS`] that have happened.
+    pub fn harms(&self) -> impl Iterator<Item = Metric> {
+        HARMS.into_iter().filter(|harm| self.value(*harm) > 0)
+    }
+
+    #[must_use]
+    pub fn worst(&self) -> Option<Metric> {
+        self.harms().next()
+    }
+
     /// A time in which partitions have waited.
     fn waited(&self, ms: Millis) -> Measured {
         let all = self.disruption.as_ref();
@@ -142,6 +182,10 @@ impl Trace {
         Some(time.at_least_if(all.is_truncated || self.lacks_failover))
     }
 
+    pub(super) fn no_broker(&self) -> Option<Measured> {
+        Some(Measured::exact(self.no_broker_ms).give_or_take(POLL_WAIT_MS))
+    }
+
     pub(super) fn longest_outage(&self) -> Option<Measured> {
         let time = Measured::exact(self.coordination.outage_ms?);
         Some(time.give_or_take(POLL_WAIT_MS).open_if(self.unavailable.0 > 0))
@@ -161,14 +205,10 @@ impl Trace {
         Some(skipped.in_this_run_if(self.can_skip_more && skipped.value == 0))
     }
 
-    /// The time since the last commit decides how many there are.
+    /// Once a partition has lost its consumer, the time since the last commit decides how many there are.
     pub(super) fn repeated(&self) -> Option<Measured> {
-        Some(self.records(|records| records.repeated)?.by_chance())
-    }
-
-    pub(super) fn repeated_per_move(&self) -> Option<Measured> {
-        let count = self.repeated()?.value.checked_div(u64_of(self.coordination.moves?))?;
-        Some(Measured::exact(count).give_or_take(0))
+        let repeated = self.records(|records| records.repeated)?;
+        Some(repeated.by_chance_if(repeated.value > 0 || self.value(Metric::LongestPause) > 0))
     }
 }
 

@@ -15,7 +15,7 @@ use super::{Consumption, Interval, Ownership, RecordCounts, Row};
 /// processes nothing. One that was paused before the start and still is does not count.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Disruption {
-    /// For each partition that has paused, the length of its longest pause.
+    /// For each partition that has paused, the length of its longest pause. Without [`Self::longest`], that of all its pauses.
     pub pauses: Vec<Millis>,
     /// Whether a partition has paused more than once.
     pub pauses_recur: bool,
@@ -100,6 +100,36 @@ impl Disruption {
             }
         }
         Some(total)
+    }
+
+    /// Takes the totals of a dropped history from the consumers' counters, which are whole. `before` is the state at the start.
+    pub fn count_dropped(
+        &mut self,
+        before: Option<&Simulation>,
+        now: &Simulation,
+        counts: impl Fn(&str) -> bool,
+    ) {
+        if !self.is_truncated {
+            return;
+        }
+        let (earlier, mut totals, mut duplicate_ms) =
+            (before.map(Simulation::impact).unwrap_or_default(), Vec::new(), 0);
+        for (group, impact) in now.impact().iter().filter(|(group, _)| counts(group)) {
+            for (partition, stats) in &impact.partitions {
+                let old = earlier.get(group).and_then(|own| own.partitions.get(partition));
+                totals.push(stats.unread_ms.saturating_sub(old.map_or(0, |own| own.unread_ms)));
+                duplicate_ms +=
+                    stats.contested_ms.saturating_sub(old.map_or(0, |own| own.contested_ms));
+            }
+        }
+        totals.retain(|ms| *ms > 0);
+        self.duplicate_ms = self.duplicate_ms.max(duplicate_ms);
+        let (total, worst) = (totals.iter().sum(), totals.iter().max());
+        // The counters know nothing of stalls, so a longer one in the kept history stands.
+        if total > self.unconsumed_ms && worst >= self.pauses.iter().max() {
+            (self.pauses, self.longest) = (totals, None);
+        }
+        self.unconsumed_ms = self.unconsumed_ms.max(total);
     }
 
     fn add_times(&mut self, group: &Arc<str>, history: &Ownership, row: &Row, start: Millis) {

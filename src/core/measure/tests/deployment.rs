@@ -53,7 +53,7 @@ fn static_members_cost_exactly_their_downtime() {
         assert_eq!((outcome.unconsumed_ms, outcome.worst_partition_ms), (24 * gap_ms, gap_ms));
         assert_eq!((outcome.rebalances, outcome.revoked, outcome.moved), (0, 0, 0));
     }
-    assert!(comparison.headline.text().starts_with("No protocol is clearly best"));
+    assert_eq!(comparison.best_outcomes().len(), 0);
 }
 
 #[test]
@@ -193,11 +193,14 @@ fn the_best_protocol_lies_wholly_below_those_that_are_not_named() {
             .partition(|outcome| winners.contains(&outcome.protocol.as_str()));
         for outcome in &named {
             assert!(
-                headline.replace("KIP-848", "consumer").contains(outcome.protocol.as_str()),
+                headline
+                    .replace("KIP-848", "consumer")
+                    .to_lowercase()
+                    .contains(outcome.protocol.as_str()),
                 "{headline}"
             );
         }
-        assert_eq!(named.len() != 1, headline.starts_with("No protocol"));
+        assert_eq!(named.len() != 1, !headline.contains(" is best"));
         if let Some(best) = named.iter().min_by_key(|outcome| outcome.unconsumed_ms) {
             tally.count_if(RULE, !others.is_empty());
             let is_below = |other: &&Outcome| best.max_unconsumed_ms < other.min_unconsumed_ms;
@@ -245,37 +248,37 @@ fn the_answer_names_the_worst_and_the_best_protocol_and_why() {
     for (options, conclusion, reason, limits) in [
         (
             r#""kill": false"#,
-            "With no state to load, the average partition pauses 8.7 s in total under KIP-848, 3.2 s under eager",
-            "beats eager. Under KIP-848, a free partition waits",
-            &[][..],
+            "Rolling deployment: Eager is best, with the average partition paused for 3.2 s against 8.7 s for KIP-848",
+            "Under KIP-848, a free partition waits for",
+            &["narrator-takeover"][..],
         ),
         (
             r#""kill": true"#,
-            "The average partition pauses 111 s in total under eager, and 46 s under KIP-848",
+            "Rolling deployment: KIP-848 is best, with the average partition paused for 46 s against 111 s for Eager",
             "until the stopped member's session expires",
             &[],
         ),
         (
             r#""flavor": "kaas""#,
-            "With no state to load, the average partition pauses 7.8 s in total under cooperative, 4.0 s under eager",
-            "beats eager. The cooperative protocol revokes",
-            &["fatal"],
+            "Rolling deployment: Eager is best, with the average partition paused for 4.0 s against 7.8 s for Cooperative",
+            "The cooperative protocol revokes a partition in",
+            &["narrator-takeover", "fatal"],
         ),
         (
             r#""assignMs": 500"#,
-            "No protocol is clearly best: the average partition pauses 9.1 s to 11 s",
-            "If a consumer needs less than about",
-            &[],
+            "Rolling deployment: the choices do not clearly differ",
+            "The timing of heartbeats and polls changes",
+            &["narrator-takeover"],
         ),
         (
             r#""staticMembers": true"#,
-            "No protocol is clearly best: the average partition pauses 10 s",
-            "A static member does not leave",
+            "Rolling deployment: the choices do not clearly differ",
+            "A static member does not leave, so",
             &[],
         ),
         (
             r#""staticMembers": true, "kill": true"#,
-            "The group does not recover under static KIP-848; under static eager, the average partition pauses 10 s",
+            "Rolling deployment: consumers do not recover under KIP-848 (static), but do under Eager (static), with the average partition paused for 10 s; Cooperative (static) is close to Eager (static), so no protocol is clearly best",
             "stop with UNRELEASED_INSTANCE_ID",
             &[],
         ),
@@ -353,12 +356,12 @@ fn a_winner_that_loses_with_the_opposite_batches_is_named_with_that_condition() 
     let varying = answer(r#""assignMs": 50"#);
     assert_eq!(
         varying.conclusion.text(),
-        "The average partition pauses least under KIP-848 (9.7 s) if batches vary by 30 %, and under eager if all batches take the same time"
+        "Rolling deployment: KIP-848 is best, with the average partition paused for 9.7 s against 17 s for Eager; Eager would be best if all batches took the same time"
     );
     assert!(varying.reason.unwrap().text().ends_with("poll in step."));
     let equal = answer(r#""assignMs": 0, "pollVariationPercent": 0"#).conclusion.text();
-    assert!(equal.ends_with("same time, and under KIP-848 if batches vary by 30 %"), "{equal}");
-    assert_eq!(answer(r#""assignMs": 150"#).conclusion.key.id, "deployment-answer");
+    assert!(equal.ends_with("KIP-848 would be best if batches varied by 30 %"), "{equal}");
+    assert!(!answer(r#""assignMs": 150"#).conclusion.text().contains("would be best"));
 }
 
 #[test]
@@ -366,11 +369,11 @@ fn the_conclusion_names_each_protocol_whose_range_overlaps_the_best() {
     let conclusion = |options| compared(options).answer().conclusion.text();
     assert_eq!(
         conclusion(r#"{"pollMs": 2500, "assignMs": 50}"#),
-        "No protocol is clearly best: the average partition pauses 19 s under cooperative, 15 s to 17 s under KIP-848 or eager"
+        "Rolling deployment: Cooperative is worse than KIP-848, with the average partition paused for 19 s instead of 15 s; Eager is close to KIP-848, so no protocol is clearly best"
     );
     assert_eq!(
         conclusion(r#"{"pollMs": 700, "assignMs": 300, "manualCommits": true, "consumers": 4}"#),
-        "No protocol is clearly best: the average partition pauses 21 s under eager, 7.5 s to 8.2 s under KIP-848 or cooperative"
+        "Rolling deployment: Eager is worse than KIP-848, with the average partition paused for 21 s instead of 7.5 s; Cooperative is close to KIP-848, so no protocol is clearly best"
     );
 }
 
@@ -381,7 +384,7 @@ fn a_membership_that_wins_only_with_the_assumed_batches_is_named_with_that_condi
     let comparison = compared(options);
     assert_eq!(
         comparison.answer().conclusion.text(),
-        "The average partition pauses least under static membership (7.0 s to 7.1 s) if batches vary by 30 %, and under eager if all batches take the same time"
+        "Rolling deployment: Eager is worse than Eager (static), with the average partition paused for 14 s instead of 7.0 s; Eager would be best if all batches took the same time"
     );
 }
 

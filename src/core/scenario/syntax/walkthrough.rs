@@ -27,6 +27,7 @@ fn step(node: Node<'_>) {
             ("figure", check::<FigureKind>),
             ("parts", |node| list(node, 20, check::<Part>)),
             ("phase", check::<PhaseKind>),
+            ("phaseIndex", |node| integer(node, 0..=50_000)),
             ("group", check::<GroupId>),
             ("memory", check::<bool>),
             ("label", text),

@@ -1,16 +1,15 @@
 //! The short form of an answer, which the page shows first: the action, a conclusion and at most
 //! two costs.
 
-use std::cmp::Ordering;
+use orrery_measure::narrator::{Narration, describe_pauses};
 
-use orrery_measure::answer::{Amount, Answer, Costs, Metric, Tone};
+use orrery_measure::answer::{Costs, Metric, Tone};
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::shown;
 
-use super::harm::Harm;
-use super::limit::{Limit, NAMES_MAX, qualify, risk};
+use super::limit::{Limit, NAMES_MAX, risk};
 use super::run_summary::RunSummary;
-use super::words::{clauses, count};
+use super::words::count;
 use crate::keys;
 
 const COSTS_MAX: usize = 2;
@@ -59,95 +58,61 @@ const MAIN_COSTS: [(Metric, Key, Tone); 4] = [
 ];
 
 impl RunSummary {
-    /// Whether this cost adds information to a conclusion that reports the harm
-    /// `stated`.
-    fn is_worth_showing(&self, metric: Metric, stated: Option<Harm>) -> bool {
-        match metric {
-            _ if self.harms.switched_off.is_some() => false,
-            Metric::LongestOutage => {
-                !self.had_no_broker && self.outage_ms > self.harms.longest_pause_ms()
-            }
-            Metric::LongestPause => !self.had_no_broker && stated != Some(Harm::Paused),
-            _ => stated.map(Harm::metric) != Some(metric),
-        }
-    }
-
-    /// The worst costs that have ended. `followed` is as for [`Self::brief`].
-    fn main_costs(&self, stated: Option<Harm>, followed: Option<(&str, &Self)>) -> Vec<MainCost> {
-        let (all, followed) = (self.trace(), followed.map(|(group, own)| (group, own.trace())));
-        let cost = |(metric, key, tone): (Metric, Key, Tone)| {
-            let measured = metric.of(&all).filter(|own| own.value > 0 && own.has_ended())?;
-            let own = followed.as_ref().and_then(|(group, trace)| {
-                let own = metric.of(trace).filter(|own| own.value != measured.value)?;
-                Some(
-                    Message::new(keys::BRIEF_OWN)
-                        .with("amount", vec![own.amount().text])
-                        .with("group", shown(group)),
-                )
-            });
-            let text = self.harms.describe_pauses(key).filter(|_| metric == Metric::LongestPause);
-            Some(MainCost {
-                amount: measured.amount().text,
-                text: text.unwrap_or_else(|| key.into()),
-                own,
-                tone,
-            })
-        };
-        let shown = MAIN_COSTS
-            .into_iter()
-            .filter(|(metric, ..)| self.has_costs() && self.is_worth_showing(*metric, stated));
-        shown.filter_map(cost).take(COSTS_MAX).collect()
-    }
-}
-
-/// Two rows of a comparison's table in which the systems differ. If each system has a cost in which
-/// it is the worse one, both are among them.
-pub(super) fn main_differences(costs: &Costs) -> Costs {
-    let mut differing = costs.rows.iter().filter(|row| row.values.first() != row.values.last());
-    let order = |values: &[Amount]| Some(values.first()?.number?.cmp(&values.last()?.number?));
-    let first = differing.next();
-    let opposite = first.and_then(|row| order(&row.values)).map(Ordering::reverse);
-    let mut counterparts = differing.clone().filter(|row| row.metric != Metric::Moves);
-    let second = counterparts
-        .find(|row| opposite.is_some() && order(&row.values) == opposite)
-        .or_else(|| differing.next());
-    Costs {
-        columns: costs.columns.clone(),
-        rows: first.into_iter().chain(second).cloned().collect(),
-        ..Costs::default()
-    }
-}
-
-impl RunSummary {
-    /// The short form of the answer, or `None` if the action has no effect to report. `followed` is
-    /// the group that the page follows, with that group's own summary.
+    /// The short form of a narration with this subject and placement, or `None` if the action has no effect to report.
+    /// `followed` is the summary of the group that the page follows.
     pub(super) fn brief(
         &self,
-        group: Option<&str>,
-        followed: Option<(&str, &RunSummary)>,
+        mut narration: Narration,
+        (action, placement): (Message, Option<Message>),
+        followed: Option<&Self>,
     ) -> Option<Brief> {
-        let mut stated = self.harms.worst().filter(|_| !self.had_no_broker);
-        let mut effects = self.effects(group);
-        if self.stated_placement().is_some() && stated.take_if(|harm| !harm.is_lasting()).is_some()
-        {
-            // A temporary harm is shown among the costs, so the conclusion omits it.
-            effects[1] = None;
+        let mut stated = narration.finding.map(|finding| finding.metric);
+        // A temporary harm is shown among the costs, so the conclusion omits it.
+        if placement.is_some() && stated.take_if(|harm| !harm.is_lasting()).is_some() {
+            narration.clause = None;
         }
-        let costs = self.main_costs(stated, followed);
-        let mut limits = self.limits();
-        limits.retain(|limit| !limit.is_offsets_risk());
-        let mut qualified = Answer::new(Tone::Neutral, self.subject.clone());
-        qualify(&mut qualified, limits, &[(&self.harms, None)]);
+        let limits = self.limits().into_iter().filter(|limit| !limit.is_offsets_risk());
         Some(Brief {
-            action: qualified.conclusion,
-            conclusion: effects.into_iter().flatten().reduce(clauses)?,
-            starts_with_name: matches!(stated, Some(Harm::OffsetsLost | Harm::Skipped)),
-            costs,
+            action,
+            conclusion: narration.effects(placement)?,
+            starts_with_name: matches!(
+                stated,
+                Some(Metric::GroupsWithLostOffsets | Metric::Skipped)
+            ) || stated == Some(Metric::FailedConsumers)
+                && self.harms.stopped.is_empty(),
+            costs: self.main_costs(&narration.rows, stated, followed),
             differences: Costs::default(),
             offsets_risk: self.brief_offsets_risk(),
             exposed_names: self.exposed_names(),
-            limits: qualified.limits,
+            limits: limits.map(Limit::message).collect(),
         })
+    }
+
+    /// The worst costs that have ended, and that the conclusion does not state.
+    fn main_costs(
+        &self,
+        rows: &[Metric],
+        stated: Option<Metric>,
+        followed: Option<&Self>,
+    ) -> Vec<MainCost> {
+        let cost = |(metric, key, tone): (Metric, Key, Tone)| {
+            let measured = metric.of(&self.harms).filter(|own| own.value > 0 && own.has_ended())?;
+            let own = followed.and_then(|followed| {
+                let own = metric.of(&followed.harms).filter(|own| own.value != measured.value)?;
+                let text = Message::new(keys::BRIEF_OWN).with("amount", vec![own.amount().text]);
+                Some(text.with("group", shown(followed.group.as_ref()?)))
+            });
+            let pauses = self.harms.disruption.as_ref().filter(|_| metric == Metric::LongestPause);
+            let text = pauses.map_or(key.into(), |all| describe_pauses(all, key));
+            Some(MainCost { amount: measured.amount().text, text, own, tone })
+        };
+        let adds = |metric: &Metric| match (metric, stated) {
+            (Metric::LongestPause, Some(Metric::Interrupted | Metric::NoBroker)) => false,
+            _ => rows.contains(metric) && Some(*metric) != stated,
+        };
+        let is_shown = self.has_costs() && self.harms.switched_off.is_none();
+        let shown = MAIN_COSTS.into_iter().filter(|(metric, ..)| is_shown && adds(metric));
+        shown.filter_map(cost).take(COSTS_MAX).collect()
     }
 
     pub(super) fn exposed_names(&self) -> Option<Message> {

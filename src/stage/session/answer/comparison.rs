@@ -1,315 +1,399 @@
-//! In which system consumers fare worse, and why.
+//! Compares runs that differ in their system, their design, their consumers or their actions.
 
-use orrery_measure::answer::{Answer, Costs, Metric, Side, Tone, Worse, sentence, then, value};
-use orrery_measure::experiment::{Column, Table, rest};
-use orrery_model::base::duration::{self, seconds};
+use orrery_measure::answer::{Answer, Costs, Metric, Side, Tone, Worse, sentence, value};
+use orrery_measure::experiment::{Column, HARMS, Table, rest};
+use orrery_measure::narrator::{Finding, Narration, narrate};
 use orrery_model::base::messages::Message;
-use orrery_model::base::time::Millis;
-use orrery_scenario::Flavor;
+use orrery_model::protocol::design::DesignRule;
+use orrery_scenario::{Flavor, variant_name};
 
-use super::brief::{Brief, main_differences};
+use super::brief::Brief;
 use super::explanation::{Explanation, Wait};
-use super::harm::{COUNTS, Harm, Row};
-use super::limit::{Limit, qualify};
+use super::limit::Limit;
+use super::push_new;
 use super::run_summary::RunSummary;
-use super::scope::Scope;
-use super::words::{clauses, sentences, time, title};
-use crate::{Difference, Milestone, Session, keys};
+use super::scope::{Extent, Scope};
+use super::words::{sentences, title};
+use crate::{Session, keys};
 
-/// The worst effect in which the systems differ.
-struct WorstDifference<'a> {
-    worse: &'a RunSummary,
-    better: &'a RunSummary,
-    /// `None` if only the time without a coordinator differs.
-    harm: Option<Harm>,
+/// The page first shows this many rows of a comparison.
+const BRIEF_ROWS_MAX: usize = 2;
+
+/// An answer about one run or several, with the table behind it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Account {
+    pub answer: Answer,
+    pub narration: Narration,
+    /// The conclusion of one run without its pause, if it also says where groups have moved.
+    pub moves: Option<Message>,
+
+    /// Whether groups have moved before the last action too.
+    pub(super) is_series: bool,
+}
+
+/// A run in a comparison.
+pub(super) struct Compared<'s> {
+    pub(super) name: Message,
+    pub(super) session: &'s Session,
+    /// The index of its first action that counts.
+    pub(super) first: usize,
+    pub(super) summary: RunSummary,
+}
+
+impl Account {
+    /// Whether the runs differ in something that has passed, so that only a chart shows it.
+    #[must_use]
+    pub fn is_past(&self) -> bool {
+        use Metric::{BusiestAfterwards, Moves};
+        let is_on_cards =
+            |metric| matches!(metric, BusiestAfterwards) || metric == Moves && !self.is_series;
+        self.metric().is_some_and(|metric| !is_on_cards(metric)) && !self.is_within_brokers()
+    }
+
+    /// Whether the runs differ in what brokers do with groups, and not in where groups are routed.
+    #[must_use]
+    pub fn is_within_brokers(&self) -> bool {
+        use Metric::*;
+        matches!(
+            self.metric(),
+            Some(
+                StaleGroups
+                    | DroppedGroups
+                    | ListedStaleGroups
+                    | WaitingConsumers
+                    | OffsetsAtRisk
+                    | GroupsWithLostOffsets
+            )
+        )
+    }
+
+    /// The amount in which they differ, for each run. `None` if the brokers' cards show it.
+    #[must_use]
+    pub fn summaries(&self) -> Option<Vec<Message>> {
+        let is_marked = matches!(self.metric()?, Metric::StaleGroups | Metric::OffsetsAtRisk);
+        self.narration
+            .amounts()
+            .filter(|_| self.is_past() || self.is_within_brokers() && !is_marked)
+    }
+
+    fn metric(&self) -> Option<Metric> {
+        self.narration.finding.map(|finding| finding.metric)
+    }
+}
+
+/// What a design rule prevents.
+const fn prevented_by(rule: DesignRule) -> &'static [Metric] {
+    use DesignRule::*;
+    match rule {
+        Sweep => &[Metric::StaleGroups],
+        OwnershipCheck => &[Metric::DroppedGroups, Metric::WaitingConsumers],
+        ReadFilter => &[Metric::ListedStaleGroups],
+        Bootstrap => &[Metric::WaitingConsumers],
+        OffsetsLoad | CommitCheck => &[Metric::OffsetsAtRisk],
+        Divisor | ListedBrokers | FirstEntry | RetireEntry | FailoverPin | Fallback | Placement => {
+            &[Metric::Moves]
+        }
+    }
 }
 
 impl Session {
-    /// The answer, its brief form, and a summary of each system.
-    pub(super) fn comparison(
+    /// Compares both sessions from their starts to their positions. `names` has this one first.
+    #[must_use]
+    pub fn contrast(&self, baseline: &Self, names: [Message; 2]) -> Account {
+        let paused = [self, baseline].map(Self::paused);
+        let runs = paused
+            .iter()
+            .zip(names)
+            .map(|(own, name)| Compared::of(own, name, &own.so_far(), None));
+        compare(&Vec::from_iter(runs), None)
+    }
+
+    /// The answer for both systems, its brief form, and a summary of each system.
+    pub(super) fn compare_systems(
         &self,
         scope: &Scope,
-        both: [&RunSummary; 2],
+        kaas: RunSummary,
     ) -> (Answer, Option<Brief>, Vec<Option<Message>>) {
-        let [kaas, kafka] = both;
-        let obstacle = both.into_iter().find_map(obstacle);
-        let is_comparable = obstacle.is_none() && kaas.is_measured && kafka.is_measured;
-        let has_costs = is_comparable && (kaas.has_costs() || kafka.has_costs());
-        let table = Table::from_iter(both.map(|own| {
-            let flavor = own.run.flavor();
-            Column::of(value::name(flavor.name()), Side::System(flavor), own.trace())
-        }));
-        let restless = both.into_iter().find(|own| !rest::has_committed(own.run.before()));
-        let difference =
-            WorstDifference::of(&table, both, restless.is_none()).filter(|_| is_comparable);
-        let (harm, effect, explanation) = match &difference {
-            Some(difference) => (difference.harm, Some(difference.clause()), difference.reason()),
-            None if has_costs => {
-                let harm = kaas.harms.worst();
-                let explanation = harm.and_then(|harm| kaas.why(harm));
-                (harm, Some(keys::OUTCOME_LEVEL.into()), explanation)
-            }
-            None => (None, None, None),
-        };
-        let had_no_broker = is_comparable && (kaas.had_no_broker || kafka.had_no_broker);
-        let explanation = had_no_broker.then_some(Explanation::NoBroker).or(explanation);
-        let summaries = both.map(|run_summary| summary(run_summary, explanation.as_ref()));
-        let explained = difference.as_ref().map_or(kaas, |difference| difference.worse);
-        let (tone, effect, reason) = match obstacle {
-            Some((effect, reason)) => (Tone::Warning, Some(effect), Some(reason)),
-            None => (Harm::tone(harm), effect, explanation.map(|why| explained.say(why))),
-        };
-        let effects = [had_no_broker.then(|| keys::OUTCOME_ALL_DOWN.into()), effect];
-        let mut answer = Answer::new(tone, title(kaas.subject.clone(), effects.clone()));
-        answer.worse = Some(match &difference {
-            Some(difference) => Worse::Side(Side::System(difference.worse.run.flavor())),
-            None if has_costs => Worse::Neither,
-            None => Worse::Unknown,
-        });
-        let is_one_action =
-            !kaas.is_series && self.timeline.baseline(self.actions_started()) <= scope.first;
-        // The first difference needs the action's end, which playback has not restored yet.
-        let divergence =
-            (is_one_action && !self.is_playing()).then(|| match self.first_difference() {
-                Some(first) => Message::new(keys::OUTCOME_FIRST_DIFFERENCE)
-                    .with("text", vec![first.sentence()]),
-                None => keys::OUTCOME_NO_DIFFERENCE.into(),
-            });
-        let mut reasons = reason.into_iter().chain(divergence);
-        answer.reason = reasons.next();
-        answer.notes.extend(reasons.chain(kaas.pace()));
-
-        let mut limits = Vec::from_iter(kaas.unstorable_offsets());
-        if has_costs {
-            answer.costs =
-                costs(&table, both, difference.as_ref().and_then(WorstDifference::stated_metric));
-            answer.costs.scope = Some(kaas.coverage());
-            let [one, other] = both.map(|run_summary| run_summary.harms.amount(Harm::Repeated));
-            match restless.filter(|_| both.into_iter().any(has_lost_position)) {
-                Some(own) => limits.push(Limit::NotCommitted(own.run.flavor())),
-                None if difference.is_none() && one != other => limits.push(Limit::RepeatsVary),
-                None => {}
-            }
-            limits.extend(left_out(both));
-        }
-        limits.extend(both.into_iter().filter_map(RunSummary::unapplied));
-        qualify(
-            &mut answer,
-            limits,
-            &both.map(|run_summary| (&run_summary.harms, Some(run_summary.run.flavor()))),
-        );
-        let brief = effects.into_iter().flatten().reduce(clauses).map(|conclusion| Brief {
+        let kafka = self.runs().iter().skip(1).map(|run| RunSummary::new(self, run, scope, None));
+        let runs =
+            Vec::from_iter([kaas.clone()].into_iter().chain(kafka).map(|summary| Compared {
+                name: value::name(summary.run.flavor().name()),
+                session: self,
+                first: scope.first,
+                summary,
+            }));
+        let Account { answer, narration, .. } = compare(&runs, Some(kaas.subject.clone()));
+        let differing = narration.rows.iter().take(narration.differing);
+        let rows = differing
+            .filter_map(|metric| answer.costs.rows.iter().find(|row| row.metric == *metric));
+        let brief = narration.effects(all_down(&runs)).map(|conclusion| Brief {
             action: kaas.subject.clone(),
             conclusion,
-            starts_with_name: !had_no_broker && difference.is_some(),
+            starts_with_name: all_down(&runs).is_none() && answer.worse != Some(Worse::Unknown),
             costs: Vec::new(),
-            differences: main_differences(&answer.costs),
+            differences: Costs {
+                columns: answer.costs.columns.clone(),
+                rows: rows.take(BRIEF_ROWS_MAX).cloned().collect(),
+                ..Costs::default()
+            },
             offsets_risk: kaas.brief_offsets_risk(),
             exposed_names: kaas.exposed_names(),
-            limits: answer.limits.clone(),
+            limits: limits(&runs, &|limit| !limit.is_offsets_risk()),
         });
-        answer.can_erase_offsets = kaas.can_erase_offsets();
-        answer.limits.splice(..0, kaas.offsets_risk().map(Limit::message));
-        answer.notes.extend(kaas.offsets_notes());
-        (answer, brief, summaries.into())
+        let reason = narration.finding.and_then(|finding| why(&runs, finding));
+        let summaries = runs.iter().map(|run| summary(&run.summary, reason.as_ref())).collect();
+        (answer, brief, summaries)
+    }
+
+    pub(super) fn paused(&self) -> Self {
+        let mut paused = self.clone();
+        paused.pause();
+        paused
+    }
+
+    /// All actions up to the position.
+    pub(super) fn so_far(&self) -> Scope {
+        let actions = self.listed_actions(0..self.actions_started()).collect();
+        Scope { first: 0, start: 0, extent: Extent::Run(actions) }
     }
 }
 
-/// Why a run cannot be compared: the action was skipped, or no failover took place. Returns the
-/// effect and its reason.
-fn obstacle(run_summary: &RunSummary) -> Option<(Message, Message)> {
-    let effect = |key| Message::new(key).with("system", run_summary.run.flavor().name());
-    if let Some(error) = &run_summary.outcome.skipped {
+impl<'s> Compared<'s> {
+    pub(super) fn of(
+        session: &'s Session,
+        name: Message,
+        scope: &Scope,
+        group: Option<&str>,
+    ) -> Self {
+        Self {
+            name,
+            session,
+            first: scope.first,
+            summary: RunSummary::new(session, session.primary(), scope, group),
+        }
+    }
+
+    fn flavor(&self) -> Flavor {
+        self.summary.run.flavor()
+    }
+}
+
+/// The rule variants that the first run has and the second lacks. Empty unless nothing else can explain a difference.
+fn variants(runs: &[Compared<'_>]) -> Vec<(&'static str, &'static str)> {
+    let [own, other] = runs else { return Vec::new() };
+    let [ours, theirs] = [own, other]
+        .map(|run| run.session.actions().iter().map(|action| (action.at, &action.steps)));
+    let is_alike = own.flavor() == other.flavor() && ours.eq(theirs);
+    let changes = own.summary.design.changes();
+    changes
+        .filter(|(rule, variant)| is_alike && other.summary.design.get(rule) != Some(variant))
+        .collect()
+}
+
+fn has_one_system(runs: &[Compared<'_>]) -> bool {
+    runs.iter().all(|run| Some(run.flavor()) == runs.first().map(Compared::flavor))
+}
+
+/// The run whose consumers had not committed when the action began, so that its records cannot be compared.
+fn restless<'r>(runs: &'r [Compared<'r>]) -> Option<&'r Compared<'r>> {
+    let has_records = |run: &Compared<'_>| {
+        run.summary.harms.value(Metric::Skipped) + run.summary.harms.value(Metric::Repeated) > 0
+    };
+    let mut runs = runs.iter().filter(|_| !has_one_system(runs) && runs.iter().any(has_records));
+    runs.find(|run| !rest::has_committed(run.summary.run.before()))
+}
+
+fn all_down(runs: &[Compared<'_>]) -> Option<Message> {
+    runs.iter().all(|run| run.summary.had_no_broker()).then(|| keys::OUTCOME_ALL_DOWN.into())
+}
+
+/// What can differ, the most important first: lasting harms, what the changed rules are for, and the other costs.
+fn metrics(runs: &[Compared<'_>], variants: &[(&str, &str)]) -> Vec<Metric> {
+    let (lasting, passing): (Vec<_>, Vec<_>) =
+        HARMS.into_iter().partition(|harm| harm.is_lasting());
+    let expected =
+        variants.iter().filter_map(|(rule, _)| DesignRule::of(rule)).flat_map(prevented_by);
+    let mut all = Vec::from_iter(lasting.into_iter().chain(expected.copied()));
+    // Two systems place groups differently in any case, and so do two clusters with other groups.
+    let groups =
+        |run: &Compared<'_>| (run.summary.group.is_none(), run.summary.harms.unavailable.1);
+    if has_one_system(runs) && runs.first().map(groups).is_some_and(|first| first.0) {
+        let is_alike = runs.iter().all(|run| Some(groups(run)) == runs.first().map(groups));
+        all.extend([Metric::Moves, Metric::StaleGroups]);
+        all.extend([Metric::BusiestAfterwards, Metric::Busiest].into_iter().filter(|_| is_alike));
+    }
+    all.extend(passing.into_iter().chain([Metric::LongestOutage]));
+    let mut metrics = Vec::new();
+    for metric in all {
+        let is_comparable = match metric {
+            Metric::Skipped | Metric::Repeated => restless(runs).is_none(),
+            // While all brokers are down, even an assigned partition is not consumed.
+            Metric::Interrupted => !runs.iter().any(|run| run.summary.had_no_broker()),
+            _ => true,
+        };
+        if is_comparable {
+            push_new(&mut metrics, metric);
+        }
+    }
+    metrics
+}
+
+/// The answer for several runs.
+pub(super) fn compare(runs: &[Compared<'_>], subject: Option<Message>) -> Account {
+    let (variants, summaries) = (variants(runs), || runs.iter().map(|run| &run.summary));
+    let metrics = metrics(runs, &variants);
+    let column = |(index, run): (usize, &Compared<'_>)| {
+        let name = match (variants.as_slice(), index) {
+            ([(rule, variant)], 0) => {
+                Message::new(keys::CONTRAST_NAME).with("name", vec![variant_name(rule, variant)])
+            }
+            ([_, ..], 0) => keys::CONTRAST_DESIGN.into(),
+            ([_, ..], _) if run.summary.design.is_kaas() => value::name(Flavor::Kaas.name()),
+            _ => run.name.clone(),
+        };
+        let side = (!has_one_system(runs)).then(|| Side::System(run.flavor()));
+        Column::of(name, side, run.session.trace_of(&run.summary, run.first, &metrics))
+    };
+    let mut narration = narrate(Table::from_iter(runs.iter().enumerate().map(column)), &metrics);
+    let obstacle = runs.iter().find_map(obstacle);
+    let has_costs = obstacle.is_none()
+        && summaries().all(|own| own.is_measured)
+        && summaries().any(RunSummary::has_costs);
+    if !has_costs {
+        (narration.finding, narration.rows, narration.differing) = (None, Vec::new(), 0);
+        let level = narration.clause.take().filter(|_| subject.is_none());
+        narration.clause = obstacle.as_ref().map(|(effect, _)| effect.clone()).or(level);
+    } else if all_down(runs).is_some() {
+        narration.hide(Metric::Unconsumed);
+        narration.hide(Metric::LongestPause);
+    }
+    let mut answer = narration.answer(subject, all_down(runs));
+    if has_costs {
+        answer.costs.scope = summaries().next().map(RunSummary::coverage);
+    } else {
+        (answer.costs, answer.worse) = (Costs::default(), Some(Worse::Unknown));
+        answer.tone = if obstacle.is_some() { Tone::Warning } else { Tone::Neutral };
+    }
+    let is_its_purpose = |(rule, _): &&(&str, &str)| {
+        let purposes = DesignRule::of(rule).map_or(&[][..], prevented_by);
+        variants.len() == 1 || narration.finding.is_some_and(|own| purposes.contains(&own.metric))
+    };
+    let of_rule = variants.iter().find(is_its_purpose).map(|(rule, variant)| {
+        Message::new(keys::CONTRAST_WHY).with("variant", format!("{rule}-{variant}"))
+    });
+    // Runs that do not differ have the same harm, for the same reason.
+    let shared =
+        || Some(Finding { metric: summaries().next()?.harms.worst()?, worse: 0, better: 0 });
+    let of_harm = || {
+        let finding = narration.finding.or_else(shared).filter(|_| has_costs)?;
+        Some(runs.get(finding.worse)?.summary.say(why(runs, finding)?))
+    };
+    // The conclusion only counts the groups that have lost offsets.
+    let losers = narration
+        .finding
+        .filter(|own| own.metric == Metric::GroupsWithLostOffsets)
+        .and_then(|own| {
+            let clause = runs.get(own.worse)?.summary.narration(None).clause?;
+            Some(sentence(title(narration.table.columns.get(own.worse)?.name.clone(), clause)))
+        });
+    answer.reason =
+        sentences([losers, obstacle.map(|(_, reason)| reason).or(of_rule).or_else(of_harm)]);
+    answer.limits = limits(runs, &|_| true);
+    answer.can_erase_offsets = summaries().any(RunSummary::can_erase_offsets);
+    for own in summaries() {
+        own.harms.steps().for_each(|step| push_new(&mut answer.steps, step));
+        let notes = own.pace().into_iter().chain(own.offsets_notes()).chain(own.harms.note());
+        notes.for_each(|note| push_new(&mut answer.notes, note));
+    }
+    let is_series = summaries().any(|own| own.moves != own.run.scene().moved);
+    Account { answer, narration, moves: None, is_series }
+}
+
+/// The limits of all runs. One that only some of them have follows its run's name.
+fn limits(runs: &[Compared<'_>], counts: &dyn Fn(&Limit) -> bool) -> Vec<Message> {
+    let (own, mut all) = (Vec::from_iter(runs.iter().map(|run| run.summary.limits())), Vec::new());
+    for (run, limits) in runs.iter().zip(&own) {
+        for limit in limits.iter().filter(|limit| counts(limit)) {
+            let is_clear = own.iter().all(|other| other.contains(limit))
+                || limit.names_system() && !has_one_system(runs);
+            let text = limit.clone().message();
+            push_new(&mut all, if is_clear { text } else { title(run.name.clone(), text) });
+        }
+    }
+    let summaries = || runs.iter().map(|run| &run.summary);
+    let routing = |own: &RunSummary| (own.design.placement, own.design.fallback);
+    let is_measured =
+        summaries().all(|own| own.is_measured) && summaries().any(RunSummary::has_costs);
+    let has_consumers = summaries().any(|own| own.harms.disruption.is_some());
+    let shared = [
+        restless(runs).map(|run| Limit::NotCommitted(run.flavor())),
+        (!has_consumers).then_some(Limit::NoConsumers),
+        (has_consumers && !has_one_system(runs) && summaries().any(RunSummary::changes_brokers))
+            .then_some(Limit::OnlyCoordination),
+        (has_one_system(runs)
+            && summaries().any(|own| Some(routing(own)) != summaries().next().map(routing)))
+        .then_some(Limit::OwnGroups),
+    ];
+    let idle = runs
+        .iter()
+        .filter(|run| is_measured && has_consumers && run.summary.harms.disruption.is_none());
+    all.extend(idle.map(|run| title(run.name.clone(), Limit::NoConsumers.message())));
+    all.extend(shared.into_iter().flatten().filter(|_| is_measured).map(Limit::message));
+    all
+}
+
+/// Why a run cannot be compared: the action was skipped, or no failover took place. Returns the effect and its reason.
+fn obstacle(run: &Compared<'_>) -> Option<(Message, Message)> {
+    let (own, effect) =
+        (&run.summary, |key| Message::new(key).with("system", vec![run.name.clone()]));
+    if let Some(error) = &own.outcome.skipped {
         return Some((effect(keys::OUTCOME_SKIPPED_IN), error.clone()));
     }
-    let reason = match run_summary.harms.switched_off {
-        Some(off) => run_summary.say(Explanation::NoFailover(off)),
-        None => run_summary.waited()?.message(),
+    let reason = match own.harms.switched_off {
+        Some(off) => own.say(Explanation::NoFailover(off)),
+        None => own.waited()?.message(),
     };
     Some((effect(keys::OUTCOME_NO_FAILOVER_IN), reason))
 }
 
-/// Whether consumers have skipped or repeated records.
-fn has_lost_position(run_summary: &RunSummary) -> bool {
-    run_summary.harms.amount(Harm::Skipped) + run_summary.harms.amount(Harm::Repeated) > 0
-}
-
-/// Shows the rows that matter in either system, except the one that the conclusion has `stated`.
-fn costs(table: &Table, both @ [kaas, _]: [&RunSummary; 2], stated: Option<Metric>) -> Costs {
-    let had_no_broker = both.iter().any(|run_summary| run_summary.had_no_broker);
-    let is_shown = |metric| {
-        let mut rows = table
-            .columns
-            .iter()
-            .flat_map(|column| &column.runs)
-            .map(|trace| Row::of(metric, trace));
-        match metric {
-            _ if Some(metric) == stated => false,
-            Metric::Unconsumed | Metric::LongestPause if had_no_broker => false,
-            Metric::Skipped if rows.clone().all(|row| row.amount.is_zero()) => false,
-            _ => rows.any(|row| row.matters),
+/// Why the worse run has its harm.
+fn why(runs: &[Compared<'_>], finding: Finding) -> Option<Explanation> {
+    let [worse, better] =
+        [finding.worse, finding.better].map(|index| runs.get(index).map(|run| &run.summary));
+    let (worse, better) = worse.zip(better)?;
+    let has_two_systems = worse.run.flavor() != better.run.flavor();
+    let is_spared = has_two_systems && better.moves == 0 && better.outage_ms == 0;
+    let spared = Explanation::Spared(better.run.flavor());
+    Some(match finding.metric {
+        _ if worse.had_no_broker() => Explanation::NoBroker,
+        Metric::LongestOutage if is_spared && worse.is_failover() => spared,
+        Metric::LongestOutage => {
+            worse.election().unwrap_or(Explanation::FailoverDelay(worse.run.flavor()))
         }
-    };
-    table.costs(kaas.metrics().chain(COUNTS).map(|metric| (metric, is_shown(metric))))
-}
-
-/// What a comparison of brokers does not measure.
-fn left_out([kaas, kafka]: [&RunSummary; 2]) -> Option<Limit> {
-    if kaas.harms.disruption.is_none() && kafka.harms.disruption.is_none() {
-        return Some(Limit::NoConsumers);
-    }
-    kaas.changes_brokers().then_some(Limit::OnlyCoordination)
-}
-
-/// What an answer with this `reason` leaves out about one system.
-fn summary(run_summary: &RunSummary, reason: Option<&Explanation>) -> Option<Message> {
-    if run_summary.is_series {
-        return None;
-    }
-    let mut placement = run_summary.placement();
-    if placement.is_none() && run_summary.outcome.unavailable > 0 && !run_summary.is_measured {
-        placement = run_summary.harms.clause(Harm::NoCoordinator);
-    }
-    let facts = [
-        run_summary.empty_brokers().or_else(|| run_summary.no_move()),
-        run_summary.election(),
-        run_summary.progress(),
-        run_summary.carried_on(),
-    ];
-    let others = facts.into_iter().filter(|fact| fact.as_ref() != reason);
-    let others = others.map(|fact| fact.map(|fact| run_summary.say(fact)));
-    sentences([placement.map(sentence)].into_iter().chain(others))
-}
-
-impl<'a> WorstDifference<'a> {
-    /// Records are compared only if the action found both systems at rest.
-    fn of(table: &Table, [kaas, kafka]: [&'a RunSummary; 2], is_at_rest: bool) -> Option<Self> {
-        let is_comparable = |harm: &Harm| match harm {
-            Harm::Skipped | Harm::Repeated => is_at_rest,
-            // While all brokers are down, even an assigned partition is not consumed.
-            Harm::Paused => !kaas.had_no_broker && !kafka.had_no_broker,
-            _ => true,
-        };
-        Harm::ALL.into_iter().filter(is_comparable).map(Some).chain([None]).find_map(|harm| {
-            let metric = harm.map_or(Metric::LongestOutage, Harm::metric);
-            let (better, worse) = match [[0, 1], [1, 0]]
-                .map(|[one, other]| table.is_clearly_better(metric, one, other))
-            {
-                [true, _] => (kaas, kafka),
-                [_, true] => (kafka, kaas),
-                _ => return None,
-            };
-            Some(Self { worse, better, harm })
-        })
-    }
-
-    /// The longest pause, if only the worse system has any.
-    fn sole_pause(&self) -> Option<Millis> {
-        let is_sole =
-            self.harm == Some(Harm::Paused) && self.better.harms.amount(Harm::Paused) == 0;
-        is_sole.then(|| self.worse.harms.longest_pause_ms())
-    }
-
-    fn clause(&self) -> Message {
-        if let Some(longest) = self.sole_pause() {
-            return Message::new(keys::OUTCOME_PAUSES_ONLY_IN)
-                .with("system", self.worse.run.flavor().name())
-                .with("other", self.better.run.flavor().name())
-                .with("time", vec![time(longest)]);
-        }
-        let [most, least] = [self.worse, self.better].map(|run_summary| match self.harm {
-            Some(Harm::Paused) => value::count(seconds(run_summary.harms.amount(Harm::Paused))),
-            Some(harm) => value::count(run_summary.harms.amount(harm)),
-            None => time(run_summary.outage_ms),
-        });
-        let harm = match self.harm {
-            Some(Harm::OffsetsLost) => "lost",
-            Some(Harm::Skipped) => "skipped",
-            Some(Harm::Stopped) => "stopped",
-            Some(Harm::NoCoordinator) => "unavailable",
-            Some(Harm::StillPaused) => "left",
-            Some(Harm::Paused) if self.has_stalls() => "unprocessed",
-            Some(Harm::Paused) => "unconsumed",
-            Some(Harm::Repeated) => "repeated",
-            None => "outage",
-        };
-        Message::new(keys::OUTCOME_WORSE)
-            .with("system", self.worse.run.flavor().name())
-            .with("harm", harm)
-            .with("most", vec![most])
-            .with("least", vec![least])
-    }
-
-    fn has_stalls(&self) -> bool {
-        let mut both = [self.worse, self.better]
-            .into_iter()
-            .flat_map(|run_summary| &run_summary.harms.disruption);
-        both.any(|disruption| disruption.stalled_ms > 0)
-    }
-
-    /// The metric whose amounts the [clause](Self::clause) states.
-    fn stated_metric(&self) -> Option<Metric> {
-        Some(match self.harm {
-            Some(Harm::Skipped) => Metric::Skipped,
-            Some(Harm::Paused) if self.sole_pause().is_some() => Metric::LongestPause,
-            Some(Harm::Paused) if !self.has_stalls() => Metric::Unconsumed,
-            Some(Harm::Repeated) => Metric::Repeated,
-            None => Metric::LongestOutage,
-            _ => return None,
-        })
-    }
-
-    fn reason(&self) -> Option<Explanation> {
-        let is_spared = self.better.moves == 0 && self.better.outage_ms == 0;
-        let spared = Explanation::Spared(self.better.run.flavor());
-        let Some(harm) = self.harm else {
-            if is_spared && self.worse.is_failover() {
-                return Some(spared);
-            }
-            let usual = Explanation::FailoverDelay(self.worse.run.flavor());
-            return self.worse.election().or(Some(usual));
-        };
-        Some(match self.worse.why(harm)? {
+        harm => match worse.why(harm)? {
             Explanation::Waited(_, Wait::Rebuild) if is_spared => spared,
-            Explanation::Waited(_, Wait::Rebuild) if self.worse.moves > 0 => {
+            Explanation::Waited(_, Wait::Rebuild) if has_two_systems && worse.moves > 0 => {
                 Explanation::MembersLostOnlyInKaas
             }
             other => other,
-        })
-    }
+        },
+    })
 }
 
-impl Difference {
-    fn sentence(&self) -> Message {
-        let event = match self.milestone {
-            Milestone::Unsupported => return keys::OUTCOME_UNSUPPORTED.into(),
-            Milestone::GroupsMoved => keys::OUTCOME_MILESTONE_MOVED.into(),
-            Milestone::Rebalance => keys::OUTCOME_MILESTONE_REBALANCE.into(),
-            Milestone::MemberRemoved => keys::OUTCOME_MILESTONE_REMOVED.into(),
-            Milestone::ConsumersReading => keys::OUTCOME_MILESTONE_READING.into(),
-            Milestone::ErrorResponse(error) => {
-                Message::new(keys::OUTCOME_MILESTONE_ERROR).with("error", error)
-            }
-        };
-        let only_in = |flavor: Flavor| {
-            Message::new(keys::OUTCOME_ONLY_IN)
-                .with("system", flavor.name())
-                .with("other", flavor.other().name())
-        };
-        let first = match (self.kaas, self.kafka) {
-            (Some(kaas), Some(kafka)) => Message::new(keys::OUTCOME_TIMES)
-                .with("kaas", duration::tenths(kaas))
-                .with("kafka", duration::tenths(kafka)),
-            (Some(_), None) => only_in(Flavor::Kaas),
-            (None, _) => only_in(Flavor::Kafka),
-        }
-        .with("event", vec![event]);
-        match &self.next {
-            Some(next) => then(
-                first,
-                Message::new(keys::OUTCOME_NEXT_DIFFERENCE).with("text", vec![next.sentence()]),
-            ),
-            None => first,
-        }
+/// What an answer with this `reason` leaves out about one system.
+fn summary(own: &RunSummary, reason: Option<&Explanation>) -> Option<Message> {
+    if own.is_series {
+        return None;
     }
+    let unserved =
+        || own.narration(None).clause.filter(|_| own.outcome.unavailable > 0 && !own.is_measured);
+    let facts = [
+        own.empty_brokers().or_else(|| own.no_move()),
+        own.election(),
+        own.progress(),
+        own.carried_on(),
+    ];
+    let others = facts.into_iter().filter(|fact| fact.as_ref() != reason);
+    let others = others.map(|fact| fact.map(|fact| own.say(fact)));
+    sentences([own.placement().or_else(unserved).map(sentence)].into_iter().chain(others))
 }

@@ -14,7 +14,7 @@ use orrery_model::protocol::api::ErrorCode;
 use orrery_model::protocol::event::RejectionReason;
 use orrery_scenario::Flavor;
 
-use super::harm::SwitchedOff;
+use super::harms::SwitchedOff;
 use super::words::{
     brokers, consumer_failure, consumers_from_first, count, groups, named, time, topics,
 };
@@ -25,6 +25,15 @@ use crate::keys;
 pub(super) enum Explanation {
     // Why offsets, records or consumers were harmed.
     OffsetsOverwritten,
+    StagedElsewhere,
+    AnsweredFromCache,
+    Misconfigured,
+    /// OffsetFetch fails with this error. `is_invalid` says that kaas cannot parse the offsets file.
+    FetchRefused {
+        group: Arc<str>,
+        error: &'static str,
+        is_invalid: bool,
+    },
     NewPartitionsMissed,
     ResetToEnd {
         group: Arc<str>,
@@ -313,6 +322,14 @@ impl Explanation {
         let in_system = |key, flavor: Flavor| Message::new(key).with("system", flavor.as_str());
         match self {
             Self::OffsetsOverwritten => keys::OUTCOME_WHY_LOST.into(),
+            Self::StagedElsewhere => keys::OUTCOME_WHY_DROPPED.into(),
+            Self::AnsweredFromCache => keys::OUTCOME_WHY_MISREAD.into(),
+            Self::Misconfigured => keys::OUTCOME_WHY_UNSTARTED.into(),
+            Self::FetchRefused { group, error, is_invalid } => {
+                named(keys::OUTCOME_WHY_NO_POSITION, &group)
+                    .with("error", error)
+                    .with("file", if is_invalid { "invalid" } else { "valid" })
+            }
             Self::NewPartitionsMissed => keys::OUTCOME_WHY_MISSED.into(),
             Self::ResetToEnd { group } => named(keys::OUTCOME_WHY_SKIPPED, &group),
             Self::UnstorableId(group) => named(keys::OUTCOME_WHY_UNSTORABLE, &group),

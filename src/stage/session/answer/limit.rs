@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use orrery_measure::answer::{Answer, Step};
+use orrery_measure::answer::Step;
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::{first_few, shown};
@@ -12,8 +12,7 @@ use orrery_model::protocol::api::{ApiKey, ErrorCode};
 use orrery_model::protocol::rules::Rules;
 use orrery_scenario::Flavor;
 
-use super::harm::Harms;
-use super::push_new;
+use super::harms::Harms;
 use super::words::{count, groups};
 use crate::keys;
 
@@ -21,7 +20,7 @@ use crate::keys;
 pub(super) const NAMES_MAX: usize = 5;
 
 /// What could change a conclusion.
-#[derive(Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Limit {
     /// A broker has refused a request of the scenario.
     Refused(ApiKey, ErrorCode),
@@ -39,16 +38,16 @@ pub(super) enum Limit {
     Unapplied(Flavor, usize),
     /// A part of the history was dropped.
     Truncated,
-    /// A crash could also have skipped this many records. A comparison names the system.
-    RecordsAtRisk(u64, Option<Flavor>),
-    /// The systems repeat different numbers of records only by the timing of commits.
-    RepeatsVary,
+    /// A crash could also have skipped this many records.
+    RecordsAtRisk(u64),
     /// The action began before the consumers of this system had committed.
     NotCommitted(Flavor),
     /// The leaders of data partitions are not simulated.
     OnlyCoordination,
     /// A consumer that cannot reach a broker counts as consuming.
     Fetches,
+    /// The designs place groups differently, so the counts hold only for these group ids.
+    OwnGroups,
     /// The run has no simulated consumers.
     NoConsumers,
 }
@@ -61,6 +60,11 @@ impl Limit {
     /// Whether it warns of a loss of offsets that this run did not have.
     pub(super) fn is_offsets_risk(&self) -> bool {
         matches!(self, Self::CanLoseOffsets(..))
+    }
+
+    /// Whether its sentence says which run of a comparison it is about.
+    pub(super) const fn names_system(&self) -> bool {
+        matches!(self, Self::CanLoseOffsets(..) | Self::OffsetsAtRisk(_) | Self::Unapplied(..))
     }
 
     pub(super) fn message(self) -> Message {
@@ -88,15 +92,13 @@ impl Limit {
             }
             Self::OnlyEarlyCommit => orrery_measure::keys::ONLY_EARLY_COMMIT_TRIED.into(),
             Self::Truncated => keys::OUTCOME_TRUNCATED.into(),
-            Self::RecordsAtRisk(count, system) => Message::new(keys::OUTCOME_AT_RISK)
-                .with("count", count)
-                .with("system", system.map_or("none", Flavor::name)),
-            Self::RepeatsVary => keys::OUTCOME_REPEATS_VARY.into(),
+            Self::RecordsAtRisk(count) => Message::new(keys::OUTCOME_AT_RISK).with("count", count),
             Self::NotCommitted(flavor) => {
                 Message::new(keys::OUTCOME_NOT_COMMITTED).with("system", flavor.name())
             }
             Self::OnlyCoordination => keys::OUTCOME_ONLY_COORDINATION.into(),
             Self::Fetches => keys::OUTCOME_NO_FETCHES.into(),
+            Self::OwnGroups => keys::CONTRAST_BY_CHANCE.into(),
             Self::NoConsumers => keys::OUTCOME_NO_CONSUMERS.into(),
         }
     }
@@ -118,37 +120,29 @@ pub(super) fn risk(key: Key, exposed: &BTreeMap<Arc<str>, Loss>, design: Rules) 
         .with("version", design.version.as_str())
 }
 
-/// Adds `limits` to an answer, and then the limits and the remedies of the harms in `runs`.
-pub(super) fn qualify(
-    answer: &mut Answer,
-    mut limits: Vec<Limit>,
-    runs: &[(&Harms, Option<Flavor>)],
-) {
-    let mut remedies = Vec::new();
-    for (harms, _) in runs {
-        if harms.switched_off.is_some() {
-            push_new(&mut remedies, keys::OUTCOME_SWITCH_ON);
-        }
-        if harms.misses_new_partitions() {
-            push_new(&mut remedies, keys::OUTCOME_READ_FROM_START);
-        }
+impl Harms {
+    /// The limits of the measurement.
+    pub(super) fn limits(&self) -> impl Iterator<Item = Limit> {
+        let all = self.disruption.iter().flat_map(|all| {
+            let at_risk = all.records.unwrap_or_default().at_risk;
+            [
+                all.is_truncated.then_some(Limit::Truncated),
+                (at_risk > 0).then_some(Limit::RecordsAtRisk(at_risk)),
+            ]
+        });
+        all.flatten()
     }
-    let mut lacks_rates = false;
-    for (harms, system) in runs {
-        let Some(disruption) = &harms.disruption else {
-            continue;
-        };
-        if disruption.is_truncated {
-            push_new(&mut limits, Limit::Truncated);
-        }
-        if let at_risk @ 1.. = disruption.records.unwrap_or_default().at_risk {
-            push_new(&mut limits, Limit::RecordsAtRisk(at_risk, *system));
-        }
-        lacks_rates |= disruption.has_uncounted_records;
+
+    /// The settings that would have avoided a harm.
+    pub(super) fn steps(&self) -> impl Iterator<Item = Step> {
+        let all = [
+            self.switched_off.map(|_| keys::OUTCOME_SWITCH_ON),
+            self.misses_new_partitions().then_some(keys::OUTCOME_READ_FROM_START),
+        ];
+        all.into_iter().flatten().map(Step::new)
     }
-    answer.steps.extend(remedies.into_iter().map(Step::new));
-    answer.limits.extend(limits.into_iter().map(Limit::message));
-    if lacks_rates {
-        answer.notes.push(keys::OUTCOME_NO_RATES.into());
+
+    pub(super) fn note(&self) -> Option<Message> {
+        self.disruption.as_ref()?.has_uncounted_records.then(|| keys::OUTCOME_NO_RATES.into())
     }
 }

@@ -26,13 +26,17 @@ impl Session {
     /// The trace of the last action or rolling restart, with the parts that these metrics need.
     pub fn trace(&self, metrics: &[Metric]) -> Option<Trace> {
         let scope = self.scope()?;
-        Some(self.trace_of(&RunSummary::new(self, self.primary(), &scope), scope.first, metrics))
+        Some(self.trace_of(
+            &RunSummary::new(self, self.primary(), &scope, None),
+            scope.first,
+            metrics,
+        ))
     }
 
     /// The same for a summary of the actions from `first` on.
     pub(super) fn trace_of(&self, summary: &RunSummary, first: usize, metrics: &[Metric]) -> Trace {
         let (run, actions, mut trace) =
-            (&summary.run, first..self.actions_started(), summary.trace());
+            (&summary.run, first..self.actions_started(), summary.harms.trace.clone());
         let (placement, scene, wants) =
             (run.placement(), run.scene(), |metric| metrics.contains(&metric));
         let at_risk = |committer| {
@@ -59,7 +63,10 @@ impl Session {
         // To compare both kinds of consumer, each is assumed for all groups.
         let by_committer = wants(Metric::OffsetsAtRiskWithAssign);
         trace.coordination = Coordination {
-            moves: Some(reached.map(|state| state.moves).sum()),
+            moves: match summary.group {
+                Some(_) => Some(summary.moves),
+                None => Some(reached.map(|state| state.moves).sum()),
+            },
             peak: Some(loads.iter().copied().fold(peak, usize::max)),
             loads: Some(loads),
             stale: Some(scene.stale_copies),
@@ -70,7 +77,7 @@ impl Session {
             waiting: Some(waiting.count()),
             at_risk: Some(match by_committer {
                 true => at_risk(Committer::Member),
-                false => summary.exposed.len() + summary.harms.lost.len(),
+                false => summary.exposed.len(),
             }),
             at_risk_with_assign: by_committer.then(|| at_risk(Committer::Assigned)),
             ..trace.coordination

@@ -1,22 +1,22 @@
 //! What the actions have meant for consumers, as an [`Answer`].
 //!
-//! [`scope`] decides which actions count, and [`run_summary`] gathers what they have done in one system.
-//! The facts are values: a [`harm`], the [`explanation`] that [`reason`] selects for it, a [`limit`],
-//! and the verdict of a [`comparison`]. They become messages only after every decision is made.
+//! [`scope`] decides which actions count, and [`run_summary`] gathers what they have done in one run.
+//! The [narrator](orrery_measure::narrator) words the [`harms`] of one run or of a [`comparison`]. This module adds
+//! the action, the [`explanation`] that [`reason`] selects, and each [`limit`].
 
 mod brief;
 mod caption;
 mod chain;
 mod comparison;
-mod contrast;
+mod culprit;
 mod early_commit;
 mod explanation;
 mod exposure;
-mod followed;
-mod harm;
+mod harms;
 mod limit;
 mod measures;
 mod narration;
+mod offsets;
 mod reason;
 mod releases;
 mod report;
@@ -31,7 +31,8 @@ mod words;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use orrery_measure::answer::{Answer, Tone};
+use orrery_measure::answer::{Answer, Costs, Tone, value};
+use orrery_measure::experiment::Column;
 use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::cluster::Loss;
@@ -43,8 +44,7 @@ use self::run_summary::RunSummary;
 use crate::{Outcome, Session, keys};
 
 pub use self::brief::{Brief, MainCost};
-pub use self::caption::Caption;
-pub use self::contrast::Contrast;
+pub use self::comparison::Account;
 pub use self::report::ScenarioAnswer;
 pub use self::risky_moves::{CausedMove, RiskyMoves};
 pub use self::sole_action::SoleAction;
@@ -98,22 +98,25 @@ impl Session {
         let (answer, brief, summaries) = match self.scope() {
             None => (self.initial_outage()?, None, Vec::new()),
             Some(scope) => {
-                let first = RunSummary::new(self, self.primary(), &scope);
-                losses.clone_from(&first.exposed);
-                if let [_, kafka] = self.runs() {
-                    self.comparison(&scope, [&first, &RunSummary::new(self, kafka, &scope)])
+                let all = RunSummary::new(self, self.primary(), &scope, None);
+                losses.clone_from(&all.exposed);
+                if self.runs().len() > 1 {
+                    self.compare_systems(&scope, all)
                 } else {
-                    let mut answer = first.answer(group);
-                    if first.harms.disruption.is_some() && first.changes_brokers() {
+                    let mut narration = all.narration(group);
+                    let (subject, placement) = all.frame(&mut narration);
+                    let mut answer =
+                        all.explained(narration.answer(Some(subject.clone()), placement.clone()));
+                    if all.harms.disruption.is_some() && all.changes_brokers() {
                         answer.limits.push(keys::OUTCOME_LEADERS_OMITTED.into());
                     }
-                    let own = followed.map(|id| first.clone().within(Some(id), self));
-                    let followed = followed.zip(own.as_ref());
-                    if let Some((id, own)) = followed {
-                        self.follow_group(&mut answer, [&first, own], &scope, id);
+                    let followed = followed.filter(|id| !all.run.consumers(id).is_empty());
+                    let own =
+                        followed.map(|id| RunSummary::new(self, self.primary(), &scope, Some(id)));
+                    if let Some((id, own)) = followed.zip(own.as_ref()) {
+                        add_group(&mut answer.costs, id, own, &all);
                     }
-                    let simulated = followed.filter(|(id, _)| !first.run.consumers(id).is_empty());
-                    (answer, first.brief(group, simulated), Vec::new())
+                    (answer, all.brief(narration, (subject, placement), own.as_ref()), Vec::new())
                 }
             }
         };
@@ -132,7 +135,7 @@ impl Session {
     /// The answer for the last action in one system.
     #[must_use]
     pub fn action_answer(&self, flavor: Flavor) -> Option<Answer> {
-        Some(RunSummary::new(self, self.run(flavor)?, &self.last_action()?).answer(None))
+        Some(RunSummary::new(self, self.run(flavor)?, &self.last_action()?, None).answer(None))
     }
 
     /// The answer for a cluster that starts with groups that have no live coordinator.
@@ -140,7 +143,7 @@ impl Session {
         let scene = self.primary().scene();
         let reason = reason::unavailable(scene)?;
         let conclusion = words::share(
-            keys::OUTCOME_UNAVAILABLE,
+            orrery_measure::keys::NARRATOR_UNAVAILABLE,
             scene.unavailable().count(),
             scene.groups.len(),
         );
@@ -149,6 +152,18 @@ impl Session {
             ..Answer::new(Tone::Error, conclusion)
         })
     }
+}
+
+/// Puts one group's own costs before those of all groups, unless they are the same.
+fn add_group(costs: &mut Costs, id: &str, own: &RunSummary, all: &RunSummary) {
+    let column = Column::of(value::name(id), None, own.harms.trace.clone());
+    if costs.rows.iter().all(|row| row.values == [column.amount(row.metric)]) {
+        costs.scope = costs.scope.take().map(|_| own.coverage());
+        return;
+    }
+    costs.rows.iter_mut().for_each(|row| row.values.insert(0, column.amount(row.metric)));
+    costs.scope = Some(all.harms.coverage(all.start, keys::OUTCOME_COSTS.into()));
+    costs.columns = vec![column.name, keys::OUTCOME_ALL_GROUPS.into()];
 }
 
 /// Adds a fact, unless the list has it.

@@ -10,10 +10,10 @@ use orrery_scenario::Flavor;
 
 use super::chain::{Chain, commits, overruns};
 use super::explanation::{Explanation, Fault, Move, Origin, Reaction, Wait};
-use super::harm::Harm;
 use super::push_new;
 use super::run_summary::RunSummary;
 use crate::{ActionKind, Reason, Scene, SceneBroker};
+use orrery_measure::answer::Metric;
 
 impl RunSummary {
     /// The best explanation, and the others for the notes. A skipped action has no best one,
@@ -21,7 +21,7 @@ impl RunSummary {
     pub(super) fn explain(&self) -> (Option<Explanation>, Vec<Explanation>) {
         let scene = self.run.scene();
         let worst = self.harms.worst();
-        let lesser = Harm::ALL.into_iter().filter(|harm| self.harms.amount(*harm) > 0).skip(1);
+        let lesser = self.harms.harms().skip(1);
         // The cause of a lesser harm does not explain the conclusion, but a default that decides
         // the number of repeats must be seen with it.
         let mut remarks = Vec::from_iter(lesser.map(|harm| self.why(harm)));
@@ -39,7 +39,7 @@ impl RunSummary {
                 .flatten()
                 .or_else(|| self.expiry_in_pause()),
             // Offsets expire only while no member wants their partitions, which explains the pause too.
-            None if worst == Some(Harm::Paused) => self.expiry_in_pause(),
+            None if worst == Some(Metric::Interrupted) => self.expiry_in_pause(),
             _ => None,
         };
         let handover = match first {
@@ -51,9 +51,24 @@ impl RunSummary {
         let addition = addition.or(change);
         cause = cause.into_iter().chain(addition.clone()).reduce(Explanation::and);
         // Candidates for the reason are in order of preference. A remark is never the reason.
-        let mut candidates = vec![cause.take_if(|_| worst.is_some_and(Harm::is_lasting))];
-        let failover = self.slow_failover();
+        let mut candidates =
+            vec![cause.take_if(|_| {
+                worst.is_some_and(|harm| harm.is_lasting() || harm == Metric::NoBroker)
+            })];
+        let mut failover = self.slow_failover();
         remarks.push(self.election().filter(|_| failover.is_none()));
+        // A slow failover does not explain a harm that has another origin.
+        let follows_failover = matches!(
+            cause.as_ref().map(Explanation::first),
+            Some(Explanation::Waited(
+                Origin { fault: Fault::Move | Fault::Outage | Fault::Restart, .. },
+                _
+            ))
+        );
+        remarks.push(failover.take_if(|_| {
+            worst.is_some_and(|harm| !harm.is_lasting() && harm != Metric::NoBroker)
+                && !follows_failover
+        }));
         // The cards say where one action's groups come from, and in a rolling restart they leave every broker.
         if let Some(Explanation::Waited(origin, Wait::Rebuild)) = &mut cause
             && origin.fault == Fault::Move
@@ -112,22 +127,22 @@ impl RunSummary {
     }
 
     /// The cause of a harm.
-    pub(super) fn why(&self, harm: Harm) -> Option<Explanation> {
+    pub(super) fn why(&self, harm: Metric) -> Option<Explanation> {
         let disruption = self.harms.disruption.as_ref();
         let general = self.harms.reason(harm);
-        if harm == Harm::Stopped {
+        if harm == Metric::FailedConsumers {
             return general.into_iter().chain(self.failure()).reduce(Explanation::and);
         }
         general.or_else(|| match harm {
-            Harm::NoCoordinator => self.no_move().or_else(|| unavailable(self.run.scene())),
-            Harm::Skipped => {
+            Metric::UnservedGroups => self.no_move().or_else(|| unavailable(self.run.scene())),
+            Metric::Skipped => {
                 let group = disruption?.skipping.first()?;
                 self.unstorable_id(group).or_else(|| self.reset_to_end(group)).or_else(|| {
                     Chain::of(&self.run, group).explain_reset(self.start.., &[OffsetReset::Latest])
                 })
             }
-            Harm::StillPaused | Harm::Paused => self.why_paused(harm)?.ok(),
-            Harm::Repeated => match disruption?.rewind.as_ref()? {
+            Metric::UnconsumedPartitions | Metric::Interrupted => self.why_paused(harm)?.ok(),
+            Metric::Repeated => match disruption?.rewind.as_ref()? {
                 rewind if self.harms.lost.contains(&rewind.group) => {
                     Some(Explanation::OffsetsOverwritten)
                 }
@@ -135,15 +150,15 @@ impl RunSummary {
                     Chain::of(&self.run, &rewind.group).explain_rewind(rewind, self.run.events())
                 }
             },
-            Harm::OffsetsLost | Harm::Stopped => None,
+            _ => None,
         })
     }
 
-    fn why_paused(&self, harm: Harm) -> Option<Result<Explanation, Vec<Origin>>> {
+    pub(super) fn why_paused(&self, harm: Metric) -> Option<Result<Explanation, Vec<Origin>>> {
         let disruption = self.harms.disruption.as_ref()?;
         let pause = match harm {
-            Harm::StillPaused => disruption.open.as_ref()?,
-            Harm::Paused => disruption.longest.as_ref()?,
+            Metric::UnconsumedPartitions => disruption.open.as_ref()?,
+            Metric::Interrupted => disruption.longest.as_ref()?,
             _ => return None,
         };
         Some(Chain::of(&self.run, &pause.group).explain_pause(&pause.time, harm.is_lasting()))
@@ -276,7 +291,7 @@ impl RunSummary {
     /// Why groups had no coordinator, if that has lasted longer than any pause.
     fn slow_failover(&self) -> Option<Explanation> {
         let is_largest = self.outage_ms > self.harms.longest_pause_ms()
-            && !self.harms.worst().is_some_and(Harm::is_lasting);
+            && !self.harms.worst().is_some_and(Metric::is_lasting);
         let is_crash = matches!(self.outcome.action, ActionKind::Kill(_));
         let delay = is_crash.then(|| Explanation::FailoverDelay(self.run.flavor()));
         (self.election().or(delay)).filter(|_| is_largest && self.is_failover() && !self.is_series)

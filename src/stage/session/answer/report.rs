@@ -1,5 +1,7 @@
 //! The answer for a scenario file or a `Cluster`, as the command prints it.
 
+use orrery_measure::experiment::{Column, HARMS, Table};
+use orrery_measure::narrator::narrate;
 use std::collections::BTreeSet;
 
 use orrery_measure::answer::{Answer, GateStatus, Tone, Worse, counted};
@@ -12,9 +14,9 @@ use orrery_model::protocol::event::Event;
 use orrery_model::sim::Simulation;
 use orrery_scenario::{Flavor, Interpreter, RunReport, Scenario};
 
-use super::harm::{Harm, Harms};
-use super::limit::qualify;
-use super::words::{count, time, title};
+use super::harms::Harms;
+use super::limit::Limit;
+use super::words::{count, time};
 use crate::{Job, Progress, Scene, Session, SessionError, Systems, keys};
 
 /// The most deadlines and events that are simulated a second time for the phases.
@@ -101,6 +103,10 @@ impl ScenarioAnswer {
         let scene = Scene::of_groups(groups, last.system(), last.system(), BTreeSet::new, &[]);
         let mut harms = Harms::of_simulation(&scene, last, &[]);
         for consumer in consumers() {
+            harms
+                .trace
+                .unstarted
+                .extend(consumer.is_misconfigured().then(|| consumer.id().clone()));
             if consumer.member_state() == Some(MemberState::Fatal)
                 && consumer.state() != State::Fenced
                 && let Some(error) = consumer.last_error()
@@ -164,21 +170,16 @@ fn of_final_state(
     // The final state does not show which groups have moved.
     harms.trace.can_skip_more =
         harms.disruption.is_some() && Flavor::of(last.system()) == Flavor::Kaas;
-    let harm = harms.worst();
-    let effect = match harm {
-        Some(harm) => harms.clause(harm),
-        None => harms.disruption.as_ref().map(|_| keys::OUTCOME_NOT_PAUSED.into()),
-    };
     let subject = count(keys::OUTCOME_STEPS, steps);
-    let mut answer = Answer::new(Harm::tone(harm), title(subject, [effect, None]));
+    let table = Table::from_iter([Column::of(subject.clone(), None, harms.trace.clone())]);
+    let mut answer = narrate(table, &HARMS).answer(Some(subject), None);
     answer.reason =
-        harm.and_then(|harm| Some(harms.reason(harm)?.message(Flavor::of(last.system()))));
-    for row in harms.rows().into_iter().chain(harms.counts()) {
-        answer.costs.record(harms.adds_to_conclusion(&row), row.metric, [row.amount]);
-    }
+        harms.worst().and_then(|harm| Some(harms.reason(harm)?.message(Flavor::of(last.system()))));
     answer.costs.scope = Some(harms.coverage(0, keys::OUTCOME_ALL_GROUPS.into()));
     answer.limits.push(limit);
     answer.limits.extend(harms.can_skip_more.then(|| keys::OUTCOME_MOVES_NOT_TRACED.into()));
-    qualify(&mut answer, Vec::new(), &[(&harms, None)]);
+    answer.limits.extend(harms.limits().map(Limit::message));
+    answer.steps.extend(harms.steps());
+    answer.notes.extend(harms.note());
     answer
 }

@@ -4,8 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::sync::Arc;
 
-use orrery_measure::answer::{Answer, Costs, Metric, Step, counted};
-use orrery_measure::experiment::Trace;
+use orrery_measure::answer::{Answer, Costs, Metric, Step, counted, value};
+use orrery_measure::experiment::{Column, HARMS, Table};
+use orrery_measure::narrator::{Narration, narrate};
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 use orrery_model::base::time::Millis;
@@ -14,13 +15,14 @@ use orrery_model::kaas::cluster::Loss;
 use orrery_model::protocol::rules::Rules;
 use orrery_scenario::Flavor;
 
+use super::culprit::Suspect;
 use super::explanation::Explanation;
 use super::exposure::{Exposed, Search};
-use super::harm::{Harm, Harms, Row, SwitchedOff};
-use super::limit::{Limit, NAMES_MAX, qualify};
+use super::harms::{Harms, SwitchedOff};
+use super::limit::{Limit, NAMES_MAX};
 use super::measures::busiest;
 use super::scope::{Extent, Scope};
-use super::words::{count, sentences, time, title};
+use super::words::{count, named, sentences};
 use crate::effects::{early_commits, offsets_overwritten};
 use crate::{ActionKind, Outcome, Run, Session, keys};
 
@@ -30,7 +32,13 @@ pub(super) struct RunSummary {
     pub(super) run: Run,
     pub(super) outcome: Outcome,
     pub(super) subject: Message,
+    /// The subject without the group to which it is limited.
+    action: Message,
     pub(super) harms: Harms,
+    /// The only group that counts, if there is one.
+    pub(super) group: Option<Arc<str>>,
+    /// The actions that the subject names, if each can have caused a harm by itself.
+    pub(super) suspects: Vec<Suspect>,
     /// Whether the actions have finished and playback has stopped, so that all harms are known.
     pub(super) is_measured: bool,
     /// Whether the answer is about the whole run.
@@ -58,9 +66,6 @@ pub(super) struct RunSummary {
     unapplied: usize,
     /// The time from which harms are counted.
     pub(super) start: Millis,
-    /// Whether the worst effect was a period in which all brokers were down, and that period has
-    /// ended.
-    pub(super) had_no_broker: bool,
 }
 
 /// The run with the start of the scope as its baseline, the actions that the scope names, and their outcome.
@@ -76,6 +81,19 @@ pub(super) fn scoped(session: &Session, run: &Run, scope: &Scope) -> (Run, Vec<u
     };
     let outcome = session.outcome_of(&run, &named, matches!(scope.extent, Extent::Run(_)));
     (run, named, outcome)
+}
+
+/// The longest time without a running broker that has ended since `start`.
+fn no_broker_ms(run: &Run, start: Millis) -> Millis {
+    let (now, mut times) = (run.simulation().now(), Vec::<Range<Millis>>::new());
+    for time in run.placement().times_without_broker() {
+        match times.last_mut() {
+            Some(last) if last.end == time.start => last.end = time.end,
+            _ => times.push(time),
+        }
+    }
+    times.retain(|time| (start..=now).contains(&time.end));
+    times.iter().map(|time| time.end - time.start).max().unwrap_or_default()
 }
 
 fn is_measured(session: &Session, outcome: &Outcome) -> bool {
@@ -106,18 +124,20 @@ impl RunSummary {
         still_exposed(session, &run, scope, &outcome).losses
     }
 
-    pub(super) fn new(session: &Session, run: &Run, scope: &Scope) -> Self {
-        let (run, named, mut outcome) = scoped(session, run, scope);
+    /// For one group, or for all.
+    pub(super) fn new(session: &Session, run: &Run, scope: &Scope, group: Option<&str>) -> Self {
+        let (run, actions, mut outcome) = scoped(session, run, scope);
         let (started, is_whole) =
             (session.actions_started(), matches!(scope.extent, Extent::Run(_)));
+        let is_restart = session.restarted_brokers(scope).is_some();
         let is_series =
-            named.last().is_some_and(|last| scope.first < session.timeline.baseline(last + 1))
-                || session.restarted_brokers(scope).is_some();
+            actions.last().is_some_and(|last| scope.first < session.timeline.baseline(last + 1))
+                || is_restart;
         outcome.skipped.take_if(|_| is_series);
         let is_measured = is_measured(session, &outcome);
         let (scene, now) = (run.scene(), run.simulation());
         let mut harms = match is_measured {
-            true => Harms::of_run(&run, scope.start, is_whole),
+            true => Harms::of_run(&run, scope.start, group),
             false => Harms::of_scene(scene),
         };
         if is_whole {
@@ -126,17 +146,50 @@ impl RunSummary {
         let states = || run.placement().states_of(scope.first..started);
         let outage = || {
             let placement = run.placement().until(run.position(), session.now());
-            placement.longest_outage(states())
+            let all = placement.longest_outage(states());
+            group.map_or(all, |id| placement.longest_outage_of(id, scope.start).min(all))
         };
         let outage_ms = if is_measured { outage() } else { 0 };
-        let early_commits = early_commits(run.events(), scope.start);
-        let Exposed { losses: exposed, needs_replaced_pod } =
+        let counts = |id: &Arc<str>| group.is_none_or(|own| *own == **id);
+        let mut early_commits = early_commits(run.events(), scope.start);
+        early_commits.retain(counts);
+        let Exposed { losses: mut exposed, needs_replaced_pod } =
             still_exposed(session, &run, scope, &outcome);
+        exposed.retain(|id, _| counts(id));
+        let moves = match group {
+            Some(id) if is_series => run.placement().moves_of(id, states()),
+            Some(id) => scene.group(id).is_some_and(|own| own.moved).into(),
+            None if is_series => run.placement().moves(states()),
+            None => outcome.moved,
+        };
+        if is_measured
+            && outage_ms >= harms.longest_pause_ms()
+            && run.placement().had_no_broker(states())
+        {
+            harms.trace.no_broker_ms = no_broker_ms(&run, scope.start);
+        }
         harms.trace.can_skip_more = !exposed.is_empty();
+        harms.trace.coordination.moves = Some(moves);
+        harms.trace.coordination.outage_ms = Some(outage_ms);
         let skipped = run.skipped().into_iter();
         let skipped = skipped.filter(|(action, _)| (scope.first..started).contains(action));
+        // The past tense would say that it has succeeded.
+        let action = match harms.unstarted.is_empty() || is_series {
+            true => session.subject(scope, &outcome, run.flavor()),
+            false => session.label(&outcome.action),
+        };
+        let limited = group.filter(|_| !outcome.action.is_of_consumers());
         Self {
-            subject: session.subject(scope, &outcome, run.flavor()),
+            subject: limited.map_or_else(
+                || action.clone(),
+                |id| named(keys::OUTCOME_FOR_GROUP, id).with("action", vec![action.clone()]),
+            ),
+            action,
+            group: group.map(Arc::from),
+            suspects: match is_series && !is_restart && group.is_none() {
+                true => session.suspects(&actions, &outcome, run.flavor()),
+                false => Vec::new(),
+            },
             is_measured,
             is_whole,
             is_series,
@@ -148,12 +201,8 @@ impl RunSummary {
                 Flavor::Kaas => session.design(),
                 Flavor::Kafka => Rules::default(),
             },
-            had_no_broker: is_measured
-                && !harms.worst().is_some_and(Harm::is_lasting)
-                && outage_ms >= harms.longest_pause_ms()
-                && run.placement().had_no_broker(states()),
             harms,
-            moves: if is_series { run.placement().moves(states()) } else { outcome.moved },
+            moves,
             outage_ms,
             is_restart: session.ended_restart().is_some(),
             pace: session.restart_pace(),
@@ -164,31 +213,75 @@ impl RunSummary {
         }
     }
 
-    /// Until the harms are measured, the conclusion counts the unconsumed partitions of `group`.
-    pub(super) fn answer(&self, group: Option<&str>) -> Answer {
-        let harm = self.harms.worst();
-        let costs = self.costs(self.stated_placement().is_some() || !self.reports_moves());
-        let tone = Harm::tone(harm.or(self.had_no_broker.then_some(Harm::Paused)));
-        let mut answer = Answer::new(tone, title(self.subject.clone(), self.effects(group)));
-        answer.costs = costs;
-
-        answer.can_erase_offsets = self.can_erase_offsets();
-        let (mut reason, mut remarks) = self.explain();
-        if self.had_no_broker {
-            remarks.splice(..0, reason.replace(Explanation::NoBroker));
+    /// Until the harms are measured, the clause counts the unconsumed partitions of `watched`.
+    pub(super) fn narration(&self, watched: Option<&str>) -> Narration {
+        let column = Column::of(self.subject.clone(), None, self.harms.trace.clone());
+        let mut narration = narrate(Table::from_iter([column]), &HARMS);
+        if narration.finding.is_none() {
+            narration.clause = if !self.is_measured {
+                let unconsumed = watched.map(|id| self.run.unconsumed_partitions(id));
+                unconsumed
+                    .and_then(|count| counted(orrery_measure::keys::NARRATOR_STILL_PAUSED, count))
+            } else if self.is_cut_off() {
+                counted(keys::OUTCOME_CUT_OFF, self.outcome.consumers.removed)
+            } else if !self.missing_topics().is_empty() {
+                Some(keys::OUTCOME_TOPIC_MISSING.into())
+            } else {
+                narration.clause.filter(|_| self.has_costs())
+            };
         }
-        let skipped = self.outcome.skipped.clone();
-        answer.reason = skipped.or(reason.map(|why| self.say(why)));
+        // Fetches are not simulated, so a cut-off consumer's 0 means nothing.
+        for metric in [Metric::Repeated, Metric::Skipped] {
+            if self.is_cut_off() && self.harms.value(metric) == 0 {
+                narration.hide(metric);
+            }
+        }
+        narration
+    }
+
+    /// What the conclusion is about, and where groups have moved. Of several actions, the one that has caused the
+    /// worst harm stands alone, and the clause then has only its part of that harm.
+    pub(super) fn frame(&self, narration: &mut Narration) -> (Message, Option<Message>) {
+        if let Some((action, part)) = self.culprit() {
+            narration.clause = part.or(narration.clause.take());
+            return (action, None);
+        }
+        let placement = self.stated_placement();
+        if placement.is_some() || !self.reports_moves() {
+            narration.hide(Metric::Moves);
+        }
+        (if placement.is_some() { &self.action } else { &self.subject }.clone(), placement)
+    }
+
+    pub(super) fn answer(&self, watched: Option<&str>) -> Answer {
+        let mut narration = self.narration(watched);
+        let (subject, placement) = self.frame(&mut narration);
+        self.explained(narration.answer(Some(subject), placement))
+    }
+
+    /// Adds why it has happened, what is not known, and what to do.
+    pub(super) fn explained(&self, mut answer: Answer) -> Answer {
+        answer.costs = match self.has_costs() {
+            true => Costs { scope: Some(self.coverage()), ..answer.costs },
+            false => Costs::default(),
+        };
+        answer.can_erase_offsets = self.can_erase_offsets();
+        let (reason, remarks) = self.explain();
+        answer.reason = self.outcome.skipped.clone().or(reason.map(|why| self.say(why)));
         let notes = &mut answer.notes;
         if self.run.flavor() == Flavor::Kafka && self.is_failover() {
             notes.push(keys::OUTCOME_OFFSETS_KAFKA.into());
         }
         notes.extend(remarks.into_iter().map(|why| self.say(why)));
         notes.extend([self.pins(), self.peak(), self.pace()].into_iter().flatten());
-        notes.extend(self.offsets_notes());
-        answer.steps.extend(self.pin_remedy());
-        qualify(&mut answer, self.limits(), &[(&self.harms, None)]);
+        notes.extend(self.offsets_notes().chain(self.harms.note()));
+        answer.steps.extend(self.pin_remedy().into_iter().chain(self.harms.steps()));
+        answer.limits.extend(self.limits().into_iter().map(Limit::message));
         answer
+    }
+
+    pub(super) fn had_no_broker(&self) -> bool {
+        self.harms.worst() == Some(Metric::NoBroker)
     }
 
     /// What to do about groups that a pin keeps on a broker that is down or does not exist.
@@ -204,24 +297,20 @@ impl RunSummary {
         }
     }
 
-    /// The clauses of the conclusion: where groups have moved, and the worst harm. A lasting harm comes first.
-    pub(super) fn effects(&self, group: Option<&str>) -> [Option<Message>; 2] {
-        let mut effects = [self.stated_placement(), self.effect(group)];
-        if self.harms.worst().is_some_and(Harm::is_lasting) {
-            effects.reverse();
-        }
-        effects
-    }
-
     /// Whether the answer reports moves. It does not if it reports an outage of all brokers, or if
     /// none of the moved groups has a running coordinator.
     fn reports_moves(&self) -> bool {
         let scene = self.run.scene();
         let stranded = scene.unavailable().filter(|group| group.moved).count();
-        !self.had_no_broker && (stranded == 0 || stranded < scene.moved)
+        !self.had_no_broker() && (stranded == 0 || stranded < scene.moved)
     }
 
     pub(super) fn stated_placement(&self) -> Option<Message> {
+        if let Some(id) = &self.group {
+            let placed = self.run.scene().group(id).filter(|own| own.moved && !self.is_series)?;
+            let broker = self.run.broker_name(placed.coordinator.as_ref()?);
+            return Some(named(keys::OUTCOME_GROUP_MOVED, id).with("broker", broker));
+        }
         let moves =
             || counted(keys::OUTCOME_MOVES, self.moves).filter(|_| self.harms.worst().is_none());
         self.placement().or_else(moves).filter(|_| self.reports_moves())
@@ -229,31 +318,8 @@ impl RunSummary {
 
     /// What the costs cover.
     pub(super) fn coverage(&self) -> Message {
-        self.harms.coverage(self.start, keys::OUTCOME_ALL_GROUPS.into())
-    }
-
-    /// The rows that add to the conclusion.
-    fn costs(&self, states_moves: bool) -> Costs {
-        let mut costs = Costs::default();
-        if !self.has_costs() {
-            return costs;
-        }
-        costs.scope = Some(self.coverage());
-        for row in self.rows().into_iter().chain(self.harms.counts()) {
-            let is_relevant = match row.metric {
-                Metric::Moves => !states_moves,
-                _ if self.is_cut_off() && row.amount.is_zero() => false,
-                Metric::LongestOutage | Metric::Unconsumed if self.had_no_broker => false,
-                // Consumers keep their partitions without a coordinator, so a longer pause hides an outage.
-                Metric::LongestOutage => {
-                    self.harms.worst().is_none() || self.outage_ms > self.harms.longest_pause_ms()
-                }
-                _ => true,
-            };
-            let is_shown = is_relevant && self.harms.adds_to_conclusion(&row);
-            costs.record(is_shown, row.metric, [row.amount]);
-        }
-        costs
+        let groups = self.group.as_deref().map(|id| value::name(&shown(id)));
+        self.harms.coverage(self.start, groups.unwrap_or(keys::OUTCOME_ALL_GROUPS.into()))
     }
 
     /// Where groups have moved, unless a group has moved several times.
@@ -265,39 +331,6 @@ impl RunSummary {
             && self.harms.worst().is_some()
             && matches!(self.outcome.action, ActionKind::Topic(_) | ActionKind::DeleteTopic(_));
         self.outcome.placement(self.run.flavor()).filter(|_| is_net && !is_irrelevant)
-    }
-
-    /// The worst effect on consumers.
-    fn effect(&self, group: Option<&str>) -> Option<Message> {
-        match self.harms.worst() {
-            _ if self.had_no_broker => Some(
-                Message::new(keys::OUTCOME_NO_BROKER).with("time", vec![time(self.no_broker_ms())]),
-            ),
-            Some(harm) => self.harms.clause(harm),
-            None if !self.is_measured => {
-                counted(keys::OUTCOME_STILL_PAUSED, self.run.unconsumed_partitions(group?))
-            }
-            None if self.is_cut_off() => {
-                counted(keys::OUTCOME_CUT_OFF, self.outcome.consumers.removed)
-            }
-            None if !self.missing_topics().is_empty() => Some(keys::OUTCOME_TOPIC_MISSING.into()),
-            None => (self.harms.disruption.is_some() && self.has_costs())
-                .then(|| keys::OUTCOME_NOT_PAUSED.into()),
-        }
-    }
-
-    /// The longest time without a running broker that has ended since the start.
-    fn no_broker_ms(&self) -> Millis {
-        let (now, mut times) = (self.run.simulation().now(), Vec::<Range<Millis>>::new());
-        for time in self.run.placement().times_without_broker() {
-            match times.last_mut() {
-                Some(last) if last.end == time.start => last.end = time.end,
-                _ => times.push(time),
-            }
-        }
-        times.retain(|time| (self.start..=now).contains(&time.end));
-        let lengths = times.iter().map(|time| time.end - time.start);
-        lengths.max().unwrap_or_default()
     }
 
     /// Whether a network fault has cost consumers their membership. Fetches are not simulated, so they count as consuming.
@@ -316,36 +349,14 @@ impl RunSummary {
 
     /// Whether the actions concern running consumers, so that a cost of 0 is worth saying.
     pub(super) fn has_costs(&self) -> bool {
-        let is_about_members = matches!(
-            self.outcome.action,
-            ActionKind::Consumer { .. }
-                | ActionKind::AddConsumers { .. }
-                | ActionKind::NetworkFault
-        );
-        let matters = self.is_whole || is_about_members || self.moves > 0 || self.had_no_broker;
+        let is_about_members = self.outcome.action.is_of_consumers()
+            || self.outcome.action == ActionKind::NetworkFault;
+        let matters = self.is_whole || is_about_members || self.moves > 0 || self.had_no_broker();
         self.is_measured
             && self.outcome.skipped.is_none()
             && (matters || self.harms.worst().is_some())
     }
 
-    /// The costs to consumers, and then those of the coordinators.
-    pub(super) fn metrics(&self) -> impl Iterator<Item = Metric> {
-        self.harms.metrics().chain([Metric::LongestOutage, Metric::Moves])
-    }
-
-    pub(super) fn trace(&self) -> Trace {
-        let mut trace = self.harms.trace.clone();
-        trace.coordination.moves = Some(self.moves);
-        trace.coordination.outage_ms = Some(self.outage_ms);
-        trace
-    }
-
-    pub(super) fn rows(&self) -> Vec<Row> {
-        let trace = self.trace();
-        self.metrics().map(|metric| Row::of(metric, &trace)).collect()
-    }
-
-    /// The limits that follow from the actions. [`qualify`] adds those of the measurement.
     pub(super) fn limits(&self) -> Vec<Limit> {
         let limits = [
             self.refused_request().map(|(api, error)| Limit::Refused(api, error)),
@@ -359,7 +370,7 @@ impl RunSummary {
             (self.design.changes_offsets() && self.moves > 0).then_some(Limit::OnlyEarlyCommit),
             self.unapplied(),
         ];
-        limits.into_iter().flatten().collect()
+        limits.into_iter().flatten().chain(self.harms.limits()).collect()
     }
 
     pub(super) fn waited(&self) -> Option<Limit> {

@@ -61,7 +61,7 @@ impl Session {
             at: action.at,
             label: self.label(&action.kind),
             first_state: run.placement().states_of(index..index).start,
-            exposed: (RunSummary::new(&ended, own, &scope).exposed.into_keys()).into_set(),
+            exposed: RunSummary::exposed_in(&ended, own, &scope).into_keys().into_set(),
         })
     }
 }

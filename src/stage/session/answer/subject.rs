@@ -20,6 +20,11 @@ impl Session {
             }
             _ => outcome.all_actions(flavor),
         };
+        self.under_design(actions)
+    }
+
+    /// Adds the rules in which the design differs from kaas.
+    pub(super) fn under_design(&self, actions: Message) -> Message {
         let design = self.design();
         let under = match design.has_proposal() {
             true => Message::new(keys::OUTCOME_UNDER_PROPOSAL),
@@ -87,7 +92,7 @@ impl Outcome {
         ))
     }
 
-    fn past_tense(&self, action: &ActionKind, flavor: Flavor) -> Message {
+    pub(super) fn past_tense(&self, action: &ActionKind, flavor: Flavor) -> Message {
         match &action.named_in(flavor) {
             ActionKind::Kill(id) => named(keys::OUTCOME_KILL, id),
             ActionKind::Stop(id) => named(keys::OUTCOME_STOP, id),

@@ -102,6 +102,17 @@ impl Placement {
         first(actions.start)..first(actions.end)
     }
 
+    /// Like [`Self::moves`], for one group.
+    pub(crate) fn moves_of(&self, group: &str, states: Range<usize>) -> usize {
+        let (index, states) = (self.index_of(group), self.states.get(states).unwrap_or_default());
+        let changes = states.iter().flat_map(|state| &state.changes);
+        let own = changes.filter(|change| Some(change.group) == index);
+        let mut lanes = Vec::from_iter(own.flat_map(|change| [change.from, change.to]).flatten());
+        lanes.retain(|lane| *lane != self.unplaced_lane());
+        lanes.dedup();
+        lanes.len().saturating_sub(1)
+    }
+
     /// The number of moves that lead to these states. A group that leaves and returns counts twice.
     #[must_use]
     pub fn moves(&self, states: Range<usize>) -> usize {

@@ -201,8 +201,11 @@ fn rules(
         let mut texts = vec![title.clone()];
         match run.flavor() {
             Flavor::Kaas => {
-                let (_, slide) = session.action_caption(false).unwrap();
-                texts.extend(slide.iter().map(|paragraph| paragraph.text()));
+                let runs = [(orrery_measure::answer::value::name("kaas"), session.after_action())];
+                let slide = Session::account(&runs, None, None).unwrap().answer;
+                texts.extend(
+                    slide.reason.iter().chain(&slide.limits).map(|paragraph| paragraph.text()),
+                );
             }
             Flavor::Kafka => texts.extend(sentences),
         }

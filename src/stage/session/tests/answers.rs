@@ -26,6 +26,12 @@ fn cost(answer: &Answer, label: &str) -> Option<Vec<String>> {
     Some(row.texts().map(Message::text).collect())
 }
 
+/// What the conclusion states, or chance decides, is left to scripts.
+fn hidden_cost(answer: &Answer, metric: Metric) -> Vec<String> {
+    let row = answer.costs.hidden_rows.iter().find(|row| row.metric == metric).unwrap();
+    row.texts().map(Message::text).collect()
+}
+
 /// Two consumers of `search`, and then these steps.
 fn file(mut head: Value, steps: &[Value]) -> Scenario {
     let start = json!({"client": "start", "id": "c", "group": "search", "count": 2,
@@ -50,11 +56,11 @@ fn a_rolling_restart_is_worse_in_kaas_because_each_move_is_a_rebalance() {
     let answer = answer(&both);
     assert_eq!(
         answer.conclusion.text(),
-        "Rolling restart of 3 brokers: kaas leaves partitions without a consumer for up to 3 s, and Apache Kafka does not"
+        "Rolling restart of 3 brokers: kaas is worse than Apache Kafka, with 360 partition-seconds without a consumer instead of 0"
     );
     assert!(reason(&answer).contains("each move is a rebalance"));
     assert_eq!(cost(&answer, "Coordinator moves").unwrap(), ["20", "20"]);
-    assert_eq!(cost(&answer, "Partition-seconds without a consumer").unwrap(), ["360", "0"]);
+    assert_eq!(hidden_cost(&answer, Metric::Unconsumed), ["360", "0"]);
     assert_eq!(
         Vec::from_iter(answer.limits.iter().map(Message::text)),
         [
@@ -79,8 +85,11 @@ fn a_run_that_stopped_at_a_limit_has_no_costs_and_says_why() {
 fn the_timing_of_commits_does_not_make_a_system_worse() {
     let crash = json!({"at": 22_000, "client": "crash", "id": "c-1"});
     let answer = ScenarioAnswer::of_both_systems(&file(json!({"flavor": "kafka"}), &[crash]));
-    assert_eq!(answer.conclusion.text(), "c-1 crashed: neither system is clearly worse");
-    assert_eq!(cost(&answer, "Records processed twice").unwrap(), ["40", "10"]);
+    assert_eq!(
+        answer.conclusion.text(),
+        "c-1 crashed: kaas and Apache Kafka do not clearly differ"
+    );
+    assert_eq!(hidden_cost(&answer, Metric::Repeated), ["40", "10"]);
 }
 
 #[test]
@@ -127,7 +136,7 @@ fn a_scenario_is_answered_as_a_whole_until_it_is_edited() {
     let whole = answer(&session);
     assert_eq!(
         whole.conclusion.text(),
-        "c-1 crashed, then 2 more actions: 4 partitions had no consumer for up to 44 s"
+        "c-1 crashed: partitions of search had no consumer for 44 s"
     );
     let repeated = grouped(counted(&scenario).total.repeated_records.unwrap());
     assert_eq!(cost(&whole, "Records processed twice").unwrap(), [repeated]);
@@ -318,7 +327,7 @@ fn the_first_costs_of_a_comparison_show_where_each_system_is_worse() {
     let kaas_is_worse = rows.map(|row| (row.metric, row.values[0].number > row.values[1].number));
     assert_eq!(
         Vec::from_iter(kaas_is_worse),
-        [(Metric::Repeated, true), (Metric::LongestOutage, false)]
+        [(Metric::LongestOutage, false), (Metric::LongestPause, true)]
     );
 }
 

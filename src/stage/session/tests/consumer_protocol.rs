@@ -5,7 +5,7 @@ use orrery_model::protocol::api::{ApiKey, ErrorCode};
 use orrery_session::view::activity::{ResponseSummary, SequenceRow, Traffic};
 use orrery_session::view::compose::{Composer, Draft, Prediction, Script};
 use orrery_session::view::inspect::{self, Departure};
-use orrery_session::{Edit, Milestone, NewGroups, Session, Systems};
+use orrery_session::{Edit, NewGroups, Session, Systems};
 
 use crate::support::{add_consumers, add_groups, after, consumer, example, outcome, shown};
 
@@ -55,8 +55,7 @@ fn kafka_converts_a_classic_group_and_kaas_rejects_the_consumer() {
         outcome(&kaas).effects.failed_consumers,
         [("search-3".into(), ErrorCode::UnsupportedVersion)]
     );
-    let difference = shown(&kaas, Systems::Both).first_difference().unwrap();
-    assert_eq!(difference.milestone, Milestone::Unsupported);
+    assert!(shown(&kaas, Systems::Both).first_difference().is_some());
 
     let kafka = shown(&kaas, Systems::Kafka);
     assert_eq!(outcome(&kafka).effects.converted, Some(("search".into(), "consumer")));

@@ -1,6 +1,6 @@
 //! A comparison states its difference.
 
-use orrery_measure::answer::{Answer, Metric, Tone, Worse, value};
+use orrery_measure::answer::{Answer, Worse, value};
 use orrery_model::base::messages::Locale;
 use orrery_model::protocol::rules::faulty_variants;
 use orrery_session::Variation;
@@ -8,7 +8,7 @@ use orrery_session::Variation;
 use crate::support::*;
 
 fn contrast(session: &Session, baseline: &Session) -> Answer {
-    session.contrast(baseline, ["This run", "Other"].map(value::name))
+    session.contrast(baseline, ["This run", "Other"].map(value::name)).answer
 }
 
 fn against_real_rules(session: &Session) -> Answer {
@@ -31,16 +31,16 @@ fn the_demonstration_of_every_variant_shows_its_fault() {
     assert_eq!(
         Vec::from_iter(conclusions),
         [
-            "Hash over alive brokers: 7 groups move instead of 4",
-            "Only alive brokers listed: 7 groups move instead of 4",
-            "First pin by another hash: 7 groups move instead of none",
-            "Inactive groups unpinned: 2 moves in the whole run instead of 1",
-            "Sweep ignores the hash: 9 groups dropped by their own coordinator instead of none",
-            "Only pinned groups served: 18 consumers waiting to join instead of none",
-            "Sweep of owned groups only: 4 stale groups instead of none",
-            "No sweep: 4 stale groups instead of none",
-            "Unfiltered ListGroups: 1 stale group listed instead of none",
-            "No groups accepted at startup: 20 consumers waiting to join instead of none",
+            "“Hash over alive brokers” is worse than kaas, with 7 coordinator moves instead of 4",
+            "“Only alive brokers listed” is worse than kaas, with 7 coordinator moves instead of 4",
+            "“First pin by another hash” is worse than kaas, with 7 coordinator moves instead of 0",
+            "“Inactive groups unpinned” is worse than kaas, with 2 coordinator moves instead of 1",
+            "“Sweep ignores the hash” is worse than kaas, with 9 groups wrongly swept instead of 0",
+            "“Only pinned groups served” is worse than kaas, with 9 groups unable to commit instead of 0",
+            "“Sweep of owned groups only” is worse than kaas, with 4 stale groups instead of 0",
+            "“No sweep” is worse than kaas, with 4 stale groups instead of 0",
+            "“Unfiltered ListGroups” is worse than kaas, with 1 listed stale group instead of 0",
+            "“No groups accepted at startup” is worse than kaas, with 60 partitions still not read instead of 0"
         ]
     );
 }
@@ -48,20 +48,23 @@ fn the_demonstration_of_every_variant_shows_its_fault() {
 #[test]
 fn a_variant_that_the_actions_do_not_reach_makes_no_difference() {
     let answer = against_real_rules(&after(&example(), [rule("sweep", "none"), kill("kaas-1")]));
-    assert_eq!(answer.conclusion.text(), "No sweep: no difference so far");
+    assert_eq!(answer.conclusion.text(), "“No sweep” and kaas do not differ");
     assert_eq!(answer.worse, Some(Worse::Neither));
-    assert_eq!(answer.costs.rows, []);
+    assert!(answer.costs.rows.iter().all(|row| row.values[0] == row.values[1]));
 }
 
 #[test]
 fn a_branch_with_other_actions_is_not_explained_by_its_rule() {
     let killed = after(&example(), [rule("divisor", "alive-count"), kill("kaas-1")]);
     let answer = contrast(&killed, &example());
-    assert_eq!(answer.conclusion.text(), "This run: 7 groups move instead of none");
+    assert_eq!(
+        answer.conclusion.text(),
+        "This run is worse than Other, with 7 coordinator moves instead of 0"
+    );
     assert_eq!(answer.reason, None);
     let crashed = after(&example(), [consumer("billing-2", Command::Crash)]);
     let conclusion = contrast(&crashed, &example()).conclusion.text();
-    assert!(conclusion.starts_with("Longest pause of a partition: 4"), "{conclusion}");
+    assert!(conclusion.starts_with("This run is worse than Other, with 1"), "{conclusion}");
 }
 
 #[test]
@@ -96,7 +99,7 @@ fn an_unknown_cost_is_not_called_equal() {
     {
         assert_eq!(
             contrast(own, other).conclusion.text(),
-            "This run: some costs are unknown, and the others are equal"
+            "This run and Other do not clearly differ, but some costs are unknown"
         );
         assert_eq!(contrast(own, other).worse, Some(Worse::Unknown));
     }
@@ -106,18 +109,9 @@ fn an_unknown_cost_is_not_called_equal() {
 }
 
 #[test]
-fn a_pause_is_more_alarming_than_a_missing_coordinator() {
-    let costs = after(&example(), [kill("kaas-1")]).total_costs(None);
-    let tone = |metric| costs.iter().find(|row| row.0 == metric).unwrap().2;
-    assert_eq!(
-        [Metric::LongestPause, Metric::LongestOutage].map(tone),
-        [Tone::Error, Tone::Warning]
-    );
-}
-
-#[test]
 fn a_limit_names_its_run_unless_both_have_it() {
-    let empty = Session::empty().unwrap();
+    let empty =
+        after(&Session::empty().unwrap(), [add_groups("a b c", NewGroups::Empty), kill("kaas-1")]);
     let limits =
         |own| Vec::from_iter(contrast(own, &empty).limits.iter().map(|limit| limit.text()));
     let (limit, example) =

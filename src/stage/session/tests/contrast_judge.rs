@@ -1,7 +1,6 @@
 //! The headline of a comparison agrees with both simulations, under every faulty rule.
 
 use orrery_measure::answer::value;
-use orrery_measure::ownership::{Ownership, Workload};
 use orrery_model::client::State;
 use orrery_model::protocol::event::EventKind;
 use orrery_model::protocol::rules::faulty_variants;
@@ -12,16 +11,8 @@ use crate::phrases::{Phrase, Reader, number};
 use crate::simulated_states::Truth;
 use crate::support::*;
 
-const SAME: Phrase = ": no difference so far";
-const MOVED: Phrase = ": {n} {id} {id} instead of {id}";
-const MOVES: Phrase = ": {n} {id} in the whole run instead of {id}";
-const STALE: Phrase = ": {n} stale {id} instead of {id}";
-const BUSIEST: Phrase = ": {n} {id} on the busiest broker instead of {id}";
-const PEAK: Phrase = ": at most {n} {id} on one broker instead of {id}";
-const LISTED: Phrase = ": {n} stale {id} listed instead of {id}";
-const DROPPED: Phrase = ": {n} {text} own coordinator instead of {id}";
-const WAITING: Phrase = ": {n} {id} waiting to join instead of {id}";
-const COST: Phrase = " · {text}: {text} instead of {text}";
+const SAME: Phrase = " and kaas do not differ";
+const DIFFERS: Phrase = " is {id} than kaas, with {text} instead of {text}";
 
 /// What a simulation says at a session's position.
 #[derive(Debug, PartialEq)]
@@ -83,29 +74,11 @@ impl Counts {
                 .filter(|state| matches!(state, State::Rediscovering | State::Rebalancing))
                 .count(),
             unserved: truth.at(run).unserved(),
-            unconsumed: impact.keys().map(|group| clients.unconsumed(group)).sum(),
+            unconsumed: impact.values().map(|group| group.partitions.len()).sum::<usize>()
+                - clients.iter().map(|(_, own)| own.consumed().count()).sum::<usize>(),
             unconsumed_seconds: (ms as usize + 500) / 1000,
         }
     }
-}
-
-/// The sum of what the groups' charts count.
-fn repeated(session: &Session) -> usize {
-    let run = session.primary();
-    let groups = run.simulation().impact().into_keys();
-    let lags = groups.map(|group| Ownership::of(run.playback(), &group).lag(Workload::default()));
-    lags.map(|lag| lag.repeated as usize).sum()
-}
-
-fn longest_pause_seconds(session: &Session) -> usize {
-    let (run, mut longest) = (session.primary(), 0);
-    for group in run.simulation().impact().keys() {
-        let history = Ownership::of(run.playback(), group);
-        let intervals = history.rows.iter().flat_map(|row| history.intervals(row));
-        let gaps = intervals.filter(|interval| interval.consumption.is_interrupted());
-        longest = gaps.map(|gap| gap.end - gap.start).fold(longest, u64::max);
-    }
-    (longest as usize + 500) / 1000
 }
 
 fn generated(random: &mut Random, mut session: Session) -> Session {
@@ -135,50 +108,38 @@ fn check(
 ) {
     let mut real = session.vary(Variation::RealRules).unwrap().finish().unwrap();
     real.follow(until);
-    let answer = session.contrast(&real, ["Faulty", "Real"].map(value::name));
+    let answer = session.contrast(&real, ["Faulty", "Real"].map(value::name)).answer;
     let (headline, both) = (answer.conclusion.text(), [session, &real].map(Counts::of));
     let place = format!("{headline}: {both:?}");
     let name = scenario::variant_name(rule, variant).text();
-    let effect = headline.strip_prefix(&name).expect(&place);
+    let effect = headline.strip_prefix(&format!("“{name}”")).expect(&place);
     if reader.is(SAME, effect) {
         return assert_eq!(both[0], both[1], "{headline}");
     }
-    let read = |phrase| reader.read(phrase, effect).map(|[own, _, other]| [own, other]);
-    let moved = || reader.read(MOVED, effect).map(|[own, _, _, other]| [own, other]);
-    let claims = [(session, &both[0]), (&real, &both[1])].map(|(session, counts)| {
+    let [rank, amount, instead] = reader.read(DIFFERS, effect).expect(&place);
+    let [own, other] = both.map(|counts| {
         let symptoms = [
-            (BUSIEST, counts.busiest),
-            (PEAK, counts.peak),
-            (STALE, counts.stale),
-            (LISTED, counts.listed),
-            (DROPPED, counts.dropped),
-            (WAITING, counts.waiting),
-            (MOVES, counts.moves),
+            ("on the busiest broker", counts.busiest),
+            ("a peak of", counts.peak),
+            ("listed stale", counts.listed),
+            ("stale", counts.stale),
+            ("wrongly swept", counts.dropped),
+            ("waiting to join", counts.waiting),
+            ("coordinator move", counts.moves),
+            ("unable to commit", counts.unserved),
+            ("still not read", counts.unconsumed),
+            ("partition-seconds", counts.unconsumed_seconds),
         ];
-        let symptom = symptoms.into_iter().find_map(|(phrase, count)| Some((read(phrase)?, count)));
-        symptom.or_else(|| Some((moved()?, counts.moves))).or_else(|| {
-            let [metric, own, other] = reader.read(COST, effect)?;
-            let count = match metric {
-                "Partition-seconds without a consumer" => counts.unconsumed_seconds,
-                "Longest pause of a partition" => longest_pause_seconds(session),
-                "Records processed twice" => repeated(session),
-                "Partitions unconsumed at the end" => counts.unconsumed,
-                _ => return None,
-            };
-            Some(([own, other], count))
-        })
+        symptoms.into_iter().find(|(words, _)| amount.contains(words)).expect(&place).1
     });
-    let [Some((said, own)), Some((_, other))] = claims else {
-        panic!("no rule reads {place}");
-    };
-    let said = said.map(|text| number(&text.trim_end_matches(" s").replace("none", "0")));
-    assert!(said == [own, other] && own != other, "{place}");
+    let said =
+        [amount.trim_start_matches("a peak of ").split(' ').next().unwrap(), instead].map(number);
+    assert!(said == [own, other] && own != other && (own > other) == (rank == "worse"), "{place}");
 }
 
 #[test]
 fn no_comparison_of_rules_contradicts_its_simulations() {
-    let reader =
-        Reader::new(&[SAME, MOVED, MOVES, BUSIEST, PEAK, STALE, LISTED, DROPPED, WAITING, COST]);
+    let reader = Reader::new(&[SAME, DIFFERS]);
     let variants = Vec::from_iter(faulty_variants());
     let groups = add_groups("billing search email orders", NewGroups::Consumers(1));
     let start = after(&Session::empty().unwrap(), [groups]);

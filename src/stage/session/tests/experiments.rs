@@ -51,7 +51,7 @@ fn a_protocol_is_not_charged_with_the_start_of_its_group() {
         after(&shown(&example(), Systems::Kafka), [consumer("billing-1", Command::Crash)]);
     let slow = crashed.with_takeover("billing", 1_000).unwrap().finish().unwrap();
     let answer = ranking(&slow, &slow.protocol_variations(Some("billing")));
-    assert_eq!(answer.conclusion.text(), "No choice is clearly best for billing");
+    assert!(answer.conclusion.text().ends_with("no protocol is clearly best"));
     // Its 3 partitions wait for the session timeout, a heartbeat and their takeover.
     let [_, most] = numbers(&answer, Metric::Unconsumed)[2];
     assert!((3 * 45..=3 * (45 + 5 + 3)).contains(&most), "{most}");
@@ -82,9 +82,9 @@ fn an_action_before_the_first_commit_keeps_its_time_and_does_not_rank_the_record
 fn a_design_that_only_spreads_the_groups_differs() {
     let session = after(&example(), [rule("fallback", "by-id"), kill("kaas-1")]);
     let kaas = session.under(TimedDesign::default()).unwrap().finish().unwrap();
-    let answer = session.contrast(&kaas, ["Design", "kaas"].map(value::name));
+    let answer = session.contrast(&kaas, ["Design", "kaas"].map(value::name)).answer;
     assert_eq!(numbers(&answer, Metric::BusiestAfterwards), [[5; 2], [7; 2]]);
-    assert!(answer.conclusion.text().ends_with(": 5 groups on the busiest broker instead of 7"));
+    assert!(answer.conclusion.text().ends_with("5 groups on the busiest broker instead of 7"));
 }
 
 #[test]
@@ -127,7 +127,7 @@ fn a_variant_compared_with_itself_is_the_same() {
         assert_eq!(ranking(&session, &[own, own]).worse, Some(Worse::Neither));
         let again = session.under(session.timed_design()).unwrap().finish().unwrap();
         assert_eq!(
-            session.contrast(&again, ["One", "Other"].map(value::name)).worse,
+            session.contrast(&again, ["One", "Other"].map(value::name)).answer.worse,
             Some(Worse::Neither)
         );
     });
@@ -136,7 +136,7 @@ fn a_variant_compared_with_itself_is_the_same() {
 #[test]
 fn a_slide_does_not_charge_a_protocol_with_the_start_of_its_group() {
     let crashed = after(&example(), [consumer("billing-1", Command::Crash)]);
-    assert_eq!(crashed.total_stretch(), Some(crashed.stretch()));
+    assert_eq!(crashed.total_stretch(), crashed.stretch());
 }
 
 #[test]
@@ -145,7 +145,8 @@ fn the_phase_of_a_commit_is_no_difference_between_two_runs() {
         let crash = consumer("billing-1", Command::Crash);
         after(&example(), [Edit::Wait(wait_ms), crash])
     };
-    let answer = crashed(41_000).contrast(&crashed(42_500), ["One", "Other"].map(value::name));
+    let answer =
+        crashed(41_000).contrast(&crashed(42_500), ["One", "Other"].map(value::name)).answer;
     let [one, other] = numbers(&answer, Metric::Repeated).try_into().unwrap();
     assert_ne!(one, other);
     assert_eq!(answer.worse, Some(Worse::Neither));

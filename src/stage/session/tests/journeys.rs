@@ -3,7 +3,7 @@
 use orrery_model::client::Pause;
 use orrery_model::protocol::event::RejectionReason;
 use orrery_scenario::{Flavor, Stride};
-use orrery_session::{ActionKind, Files, Milestone, Reason};
+use orrery_session::{ActionKind, Files, Reason};
 
 use crate::support::*;
 
@@ -76,10 +76,11 @@ fn kafka_consumers_carry_on_where_kaas_rebalances() {
     assert_eq!(brokers[0].offsets_partitions.len() + brokers[2].offsets_partitions.len(), 50);
     let both = shown(&kafka, Systems::Both);
     assert_eq!(both.outcome(Flavor::Kaas), Some(outcome(&kaas)));
-    let first = both.first_difference().unwrap();
-    assert_eq!(first.milestone, Milestone::GroupsMoved);
-    let difference = first.next.unwrap();
-    assert_eq!((difference.milestone, difference.kafka), (Milestone::Rebalance, None));
+    let delay = both.first_difference().unwrap() - both.actions().last().unwrap().at;
+    assert!(
+        (1_000..=2_000).contains(&delay),
+        "kaas moves its groups at the next liveness check: {delay}"
+    );
 }
 
 #[test]

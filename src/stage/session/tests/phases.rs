@@ -97,20 +97,32 @@ fn unknown_names_in_the_file_are_reported_and_move_nothing() {
 }
 
 #[test]
-fn each_suggested_step_returns_to_its_phase_and_shows_an_affected_group() {
+fn a_step_returns_to_its_phase() {
     let session = after(&example(), [Edit::AddBroker(None), add_consumers("search", 1)]);
-    let steps = Vec::from_iter(session.suggested_phases().skip(1));
-    assert_eq!(steps.len(), 7 + 6);
-    for (index, (step, shown)) in steps.iter().enumerate() {
-        let mut returned = session.clone();
-        returned.seek_step(step);
-        assert_eq!(
-            (returned.phase_index(), returned.now()),
-            (shown.phase_index(), shown.now()),
-            "{step:?}"
-        );
-        assert_eq!(step.group.as_deref(), Some(if index < 7 { "analytics" } else { "search" }));
+    let mut count = 0;
+    for (_, end) in session.suggested_steps().skip(1) {
+        for (index, phase) in end.phases().iter().enumerate() {
+            let mut shown = end.clone();
+            shown.seek_phase(index);
+            let alike = end.phases()[..index]
+                .iter()
+                .filter(|own| (own.kind, own.at) == (phase.kind, phase.at));
+            let step = scenario::walkthrough::Step {
+                phase: Some(phase.kind),
+                phase_index: Some(alike.count()),
+                ..shown.step_here()
+            };
+            let mut returned = session.clone();
+            returned.seek_step(&step);
+            assert_eq!(
+                (returned.phase_index(), returned.now()),
+                (Some(index), shown.now()),
+                "{step:?}"
+            );
+            count += 1;
+        }
     }
+    assert_eq!(count, 7 + 6);
 }
 
 #[test]

@@ -33,21 +33,14 @@ fn the_headline_states_the_difference_and_the_reason_says_where_it_turns() {
         // In Apache Kafka, the range of KIP-848 reaches down to that of the eager protocol.
         let expected = match systems {
             Systems::Kaas => {
-                "Eager interrupts billing least: 0 partition-seconds instead of 6 with Cooperative"
+                "billing: Eager is better than Cooperative, with 0 partition-seconds without a consumer instead of 6"
             }
-            _ => "No choice is clearly best for billing",
+            _ => "no protocol is clearly best",
         };
-        assert_eq!(headline, expected, "{:?}", ranking.costs);
-        assert!(
-            ranking
-                .reason
-                .as_ref()
-                .unwrap()
-                .text()
-                .contains(" is usually better than Eager if a consumer needs about ")
-        );
+        assert!(headline.ends_with(expected), "{headline}");
+        assert!(ranking.limits[0].text().ends_with(" is better than Eager."));
         assert_eq!(measured(&ranking), count);
-        assert!(details(&ranking).contains("The figures assume 0 ms to take over a partition."));
+        assert!(details(&ranking).contains("takes over a partition in 0 ms."));
         let explains_kaas = details(&ranking).contains("ConsumerGroupHeartbeat");
         assert_eq!(explains_kaas, systems == Systems::Kaas);
     }
@@ -65,11 +58,11 @@ fn the_details_name_the_range_of_consumers_that_take_different_times() {
     };
     let slower = ranking(Systems::Kafka, slower);
     assert_eq!(measured(&slower), 3);
-    assert!(details(&slower).contains("assume 0–1,500 ms to take over a partition"));
+    assert!(details(&slower).contains("takes over a partition in 0–1,500 ms"));
     // The turn is that of consumers that all take the same time, so it does not depend on their own.
     let turn = |ranking: &Answer| {
         let text = ranking.conclusion.text() + &details(ranking);
-        let (_, rest) = text.split_once("needs about ").unwrap();
+        let (_, rest) = text.split_once(" about ").unwrap();
         rest.split_once(" ms").unwrap().0.to_owned()
     };
     let uniform = ranking(Systems::Kafka, add_consumers("billing", 1));
@@ -94,7 +87,7 @@ fn a_winner_that_loses_with_varying_batches_is_named_with_that_condition() {
     let ranking = complete(session.ranking_answer("g", &variations, finish)).unwrap();
     assert_eq!(
         ranking.conclusion.text(),
-        "Eager interrupts g least if its members poll in step, and Cooperative if their batches vary"
+        "g: Eager is best, with 0 partition-seconds without a consumer against 4 to 8 for Cooperative; Cooperative would be best if batches varied by 30 %"
     );
 }
 
@@ -107,11 +100,11 @@ fn the_offered_edit_tells_level_variations_apart_and_a_slow_takeover_reverses_th
         complete(ranking).unwrap().conclusion.text()
     };
     let protocols = start.protocol_variations(None);
-    let level = "The choice makes no difference to g here";
-    assert_eq!(headline(&start, &protocols), level);
+    let level = " do not differ";
+    assert!(headline(&start, &protocols).ends_with(level));
     let [joined, _] = [&protocols, &start.membership_variations(None)].map(|variations| {
         let edited = after(&start, start.revealing_edit("g", variations[0]));
-        assert_ne!(headline(&edited, variations), level);
+        assert!(!headline(&edited, variations).ends_with(level));
         edited
     });
     let slow = joined.with_takeover("g", 2_000).unwrap().finish().unwrap();
@@ -125,5 +118,5 @@ fn the_offered_edit_tells_level_variations_apart_and_a_slow_takeover_reverses_th
     let twice = after(&once, [add_consumers("g", 1)]);
     assert_eq!(twice.undo().unwrap().finish().unwrap().actions(), once.actions());
     let winner = headline(&slow, &protocols);
-    assert!(winner.starts_with("Cooperative interrupts"), "{winner}");
+    assert!(winner.starts_with("g: Eager is worse than Cooperative"), "{winner}");
 }

@@ -86,6 +86,7 @@ fn without(file: &Value, undo: Undo, sentence: &str) -> Value {
         words.contains(&&*subject(step))
             || step["group"] == words[0]
             || sentence.contains(" other consumers")
+            || sentence.starts_with("The controller") && step["broker"].is_string()
     };
     let mut file = file.clone();
     let steps = file["steps"].as_array_mut().unwrap();
@@ -205,7 +206,7 @@ fn harm_in(text: &str) -> Option<Harm> {
         ("skipped", Harm::Skips),
         ("twice", Harm::Repeats),
         ("no partition", Harm::Pause),
-        (" partition", Harm::Pause),
+        ("partition", Harm::Pause),
     ];
     let (words, harm) = harms.into_iter().find(|(words, _)| text.contains(words))?;
     (words != "no partition").then_some(harm)
@@ -326,7 +327,7 @@ fn the_harm_shrinks_without_the_cause_that_the_reason_names() {
         for (harm, sentence) in told {
             tally.count_if(harm, sentence.is_some());
             let verdict = sentence.map_or(Ok("no reason"), |text| {
-                let is_open = conclusion.contains(" is not ") || conclusion.contains(" are not ");
+                let is_open = conclusion.contains(" still not read");
                 verdict(&file, text, harm, session.now(), is_open)
             });
             let verdict = verdict.unwrap_or_else(|why| {

@@ -33,6 +33,9 @@ mod samples;
 #[path = "../../../stage/figure/tests/sequences.rs"]
 mod sequences;
 #[allow(dead_code, unused_imports, reason = "the tests of the stage use the rest")]
+#[path = "../../../stage/figure/tests/simulated_states.rs"]
+mod simulated_states;
+#[allow(dead_code, unused_imports, reason = "the tests of the stage use the rest")]
 #[path = "../../../stage/session/tests/support.rs"]
 mod support;
 

@@ -101,10 +101,10 @@ fn no_label_covers_another_where_most_brokers_are_down() {
 fn the_bar_of_the_busiest_broker_has_the_percentage_of_the_table_of_costs() {
     for brokers in [3, 4, 5, 7] {
         let mut review = Review::new(&cluster(brokers, json!({"fallback": "by-id"})));
-        while review.comparison().events.is_empty() {
+        while review.comparison(Population::Generated).events.is_empty() {
             review.advance().unwrap();
         }
-        let rows = review.comparison().events.remove(0).rows;
+        let rows = review.comparison(Population::Generated).events.remove(0).rows;
         let shares = review.shares(Population::Generated).unwrap();
         let busiest = shares.designs.iter().map(|(_, stages)| {
             let bars = stages[1].bars.iter();
@@ -122,7 +122,7 @@ fn the_slides_of_a_review_have_its_verdict_its_table_and_the_selected_figure() {
     let session = cluster(3, json!({"offsetsLoad": "always"}));
     let mut review = Review::new(&session);
     while review.advance().unwrap() {}
-    let comparison = review.comparison();
+    let comparison = review.comparison(Population::Generated);
     let selected = &comparison.table.columns[1].outcomes[1];
     for (shares, first) in [(None, ">0 of 3<"), (Some(Population::Generated), " has returned<")] {
         let mut session = session.clone();

@@ -2,12 +2,12 @@
 
 use orrery_figure::draw::{Area, Colour, LABEL_GAP, NARROW_WIDTH, Shape, TEXT_SIZE, Text, px};
 use orrery_figure::{Figure, Frame, Subject};
-use orrery_measure::answer::{Amount, Metric, Tone};
-use orrery_model::base::cast::u64_of;
+use orrery_measure::answer::{Metric, Tone};
+use orrery_measure::experiment::Column;
 use orrery_model::base::messages::{Locale, Message};
-use orrery_model::base::names::shown;
-use orrery_model::base::sort::Sort;
-use orrery_scenario::walkthrough::{FigureKind, Step, TEXT_MAX, Text as Caption};
+use orrery_scenario::walkthrough::{FigureKind, Step, TEXT_MAX};
+use orrery_session::Account;
+use orrery_session::Session;
 
 use super::ShownStep;
 use super::draw::is_chart;
@@ -29,18 +29,8 @@ const INSET: i32 = 24;
 const NARROW_HEADING_LINES_MAX: usize = 5;
 const CELL_LINES_MAX: usize = 3;
 
-/// A row per metric, with the value of each run.
-pub(super) type Table = Vec<Row>;
-type Row = (Message, Vec<Option<(Message, Tone)>>);
-
-/// A count for each run, in this tone unless it is 0. `None` if all are.
-fn count_row((label, counts, tone): (Message, Vec<usize>, Tone)) -> Option<Row> {
-    let values = counts.iter().map(|count| {
-        let tone = if *count == 0 { Tone::Neutral } else { tone };
-        Some((Amount::count(u64_of(*count)).text, tone))
-    });
-    (counts.iter().any(|count| *count > 0)).then(|| (label, values.collect()))
-}
+/// A metric, with the value of each run.
+type Row = (Message, Vec<(Message, Tone)>);
 
 pub(super) fn are_in(step: &Step) -> bool {
     has(step, PLACEHOLDER) || has(step, GROUP_PLACEHOLDER)
@@ -94,11 +84,7 @@ pub(super) fn append(step: &mut Step, placeholder: &str) {
 }
 
 fn rewrite(step: &mut Step, change: impl Fn(&str) -> String) {
-    let new = |text: &str| change(text).trim().to_owned();
-    step.text = match &step.text {
-        Caption::Plain(text) => Caption::Plain(new(text)),
-        both => Caption::translated(|locale| new(both.get(locale))),
-    };
+    step.text = step.text.map(|text| change(text).trim().to_owned());
 }
 
 impl ShownStep {
@@ -106,90 +92,52 @@ impl ShownStep {
         are_in(&self.step)
     }
 
-    /// The heading, and the rows in which some run has a cost, or all rows if no run has any.
-    fn table(&self) -> &(Message, Table) {
-        self.costs.get_or_init(|| {
-            let runs = Vec::from_iter(
-                self.runs.iter().map(|run| run.session.total_costs(self.costs_group())),
-            );
-            let longest = runs.iter().max_by_key(|rows| rows.len());
-            let mut metrics = Vec::from_iter(longest.into_iter().flatten().map(|row| row.0));
-            if metrics.is_empty() {
-                metrics.push(Metric::Unconsumed);
-            }
-            let rows = metrics.iter().map(|metric| {
-                let values = runs.iter().map(|rows| {
-                    if rows.is_empty() {
-                        return Some((keys::SLIDE_NO_ACTION.into(), Tone::Ok));
-                    }
-                    let (_, value, tone) = rows.iter().find(|(other, ..)| other == metric)?;
-                    Some((value.clone(), *tone))
-                });
-                (Message::from(*metric), Vec::from_iter(values))
-            });
-            let (mut some, none): (Table, Table) = rows
-                .partition(|(_, values)| values.iter().flatten().any(|value| value.1 != Tone::Ok));
-            // A comparison is about the rows that differ.
-            let is_equal = |values: &[_]| values.iter().all(|value| Some(value) == values.first());
-            if runs.len() > 1 {
-                some.order_by_key(|(_, values)| is_equal(values));
-                for (_, values) in some.iter_mut().filter(|(_, values)| is_equal(values)) {
-                    values.iter_mut().flatten().for_each(|value| value.1 = Tone::Ok);
-                }
-            }
-            if self.contrast().is_some_and(|own| own.is_about_offsets) {
-                let (lost, exposed): (Vec<_>, Vec<_>) = (self.runs.iter())
-                    .map(|run| <(usize, usize)>::from(run.session.lost_and_exposed()))
-                    .unzip();
-                let rows = [
-                    (Metric::GroupsWithLostOffsets.into(), lost, Tone::Error),
-                    (keys::SLIDE_AT_RISK.into(), exposed, Tone::Warning),
-                ];
-                some.splice(..0, rows.into_iter().filter_map(count_row));
-            } else if let Some(contrast) =
-                self.contrast().filter(|contrast| contrast.is_within_brokers)
-            {
-                let copies = self.runs.iter().map(|run| u64_of(run.run().scene().stale_copies));
-                let (label, values) = match contrast.summaries.clone() {
-                    Some(summaries) => (keys::SLIDE_DIFFERENCE, summaries.into()),
-                    None => (
-                        keys::SLIDE_STALE,
-                        Vec::from_iter(copies.map(|count| Amount::count(count).text)),
-                    ),
-                };
-                let values = values.into_iter().zip(&self.runs).map(|(value, run)| {
-                    let is_real = run.session.design().is_kaas();
-                    Some((value, if is_real { Tone::Neutral } else { Tone::Warning }))
-                });
-                some.insert(0, (label.into(), values.collect()));
-            }
-            let (group, mut sessions) =
-                (self.costs_group(), self.runs.iter().map(|run| &run.session));
-            let heading =
-                sessions.find_map(|session| session.costs_heading(self.total_of(group), group));
-            (
-                heading.unwrap_or_else(|| self.total_of(group)),
-                if some.is_empty() { none } else { some },
-            )
-        })
-    }
-
-    fn costs_group(&self) -> Option<&str> {
+    pub(super) fn costs_group(&self) -> Option<&str> {
         self.group.as_deref().filter(|_| has(&self.step, GROUP_PLACEHOLDER))
     }
 
-    /// Says whether the costs cover one group or all.
-    pub(super) fn total_of(&self, group: Option<&str>) -> Message {
-        if let Some(group) = group {
-            return Message::new(keys::SLIDE_TOTAL_GROUP).with("group", shown(group));
+    /// The heading, and each row with the value of each run. Rows of zeros are shown only if there are no others.
+    fn table(&self, locale: Locale) -> Option<(Message, Vec<Row>)> {
+        let has_acted =
+            |own: &Session| own.presented_actions().any(|index| index < own.actions_started());
+        let Account { answer, narration, .. } =
+            self.total(locale).filter(|_| self.runs.iter().any(|run| has_acted(&run.session)))?;
+        let columns = &narration.table.columns;
+        let is_cost = |metric: &Metric| columns.iter().any(|own| !own.amount(*metric).is_zero());
+        let mut metrics = Vec::from_iter(narration.rows.iter().copied().filter(is_cost));
+        if metrics.is_empty() {
+            let is_known =
+                |metric: &Metric| columns.iter().all(|own| own.measured(*metric).is_some());
+            metrics.extend([Metric::LongestPause, Metric::Moves].into_iter().filter(is_known));
         }
-        let groups = self.runs.first().map(|run| run.run().scene().groups.len());
-        Message::new(keys::SLIDE_TOTAL).with("count", u64_of(groups.unwrap_or_default()))
+        let row = |metric: Metric| {
+            // A comparison is about the rows that differ.
+            let counts = columns.len() == 1
+                || narration.rows.iter().take(narration.differing).any(|own| *own == metric);
+            let cell = |column: &Column| {
+                let amount = column.amount(metric);
+                // The colours are those of the charts.
+                let tone = match metric {
+                    _ if !counts || amount.is_zero() => Tone::Ok,
+                    _ if amount.number.is_none() => Tone::Neutral,
+                    Metric::LongestOutage | Metric::Repeated | Metric::OffsetsAtRisk => {
+                        Tone::Warning
+                    }
+                    _ if metric.is_lasting() || metric == Metric::LongestPause => Tone::Error,
+                    _ => Tone::Neutral,
+                };
+                (amount.text, tone)
+            };
+            (metric.into(), columns.iter().map(cell).collect())
+        };
+        Some((answer.costs.scope.clone()?, metrics.into_iter().map(row).collect()))
     }
 
     /// Draws the table at the frame's height, or at its minimum height if that is 0.
     pub(super) fn draw_costs(&self, frame: Frame) -> Figure {
-        let ((heading, table), runs) = (self.table(), px(self.runs.len()));
+        let (heading, table) =
+            self.table(frame.locale).unwrap_or_else(|| (keys::SLIDE_NO_ACTION.into(), Vec::new()));
+        let runs = px(self.runs.len());
         let (rows, is_narrow) = (px(table.len()) + 1, frame.width < NARROW_WIDTH);
         let padding = if is_narrow { NARROW_INSET } else { INSET };
         let least = if is_narrow { 2 * PITCH_MIN } else { PITCH_MIN };
@@ -226,7 +174,7 @@ impl ShownStep {
             let name = Text::new(name).size(size).bold().right();
             figure.add(cell(name, column, right(run), 0));
         }
-        for (row, (metric, values)) in (1..).zip(table) {
+        for (row, (metric, values)) in (1..).zip(&table) {
             let top = MARGIN + extra + row * pitch;
             let area = Area::new(padding, top, frame.width - 2 * padding, pitch);
             let mut line = Figure::new(Subject::Picture, area);
@@ -234,8 +182,7 @@ impl ShownStep {
             line.add(Shape::rect(Area { height: 1, ..area }, 0).fill(Colour::LINE));
             let label = Text::new(&line.description).size(size).dim();
             line.add(cell(label, first, padding, row));
-            for ((run, name), value) in (0..).zip(&names).zip(values) {
-                let Some((value, tone)) = value else { continue };
+            for ((run, name), (value, tone)) in (0..).zip(&names).zip(values) {
                 let value = frame.say(value.clone());
                 line.description += &format!(", {}", format!("{name} {value}").trim_start());
                 let text = Text::new(value).bold().right().colour(match tone {

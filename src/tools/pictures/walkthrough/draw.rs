@@ -238,7 +238,7 @@ impl ShownStep {
                         track = track.without_record_counts();
                     }
                     // As on the stage, compared runs are not charged with their start.
-                    let compared = run.session.total_stretch().filter(|_| self.runs.len() > 1);
+                    let compared = (self.runs.len() > 1).then(|| run.session.total_stretch());
                     track.within(compared).with_actions(self.marks(run))
                 });
                 vec![chart::draw(frame, &Vec::from_iter(tracks), workload).figure]

@@ -55,8 +55,10 @@ impl ShownStep {
         match &self.step.summary {
             Some(summary) => caption::filled(self, summary.get(locale), index, locale),
             None => {
-                let contrast = self.step.from.and_then(|_| self.contrast());
-                let amount = contrast.and_then(|all| all.summaries.as_ref()?.get(index).cloned());
+                let is_compared = self.step.from.is_some() && self.compares_designs();
+                let amount = is_compared
+                    .then(|| self.of_action(locale)?.summaries()?.into_iter().nth(index))
+                    .flatten();
                 let moves = || run_summary(run.run().scene(), self.baseline(run));
                 amount.unwrap_or_else(moves).text_in(locale)
             }
@@ -66,7 +68,7 @@ impl ShownStep {
     /// Says that the only run follows a rule that kaas does not have.
     #[must_use]
     pub fn warning(&self, locale: Locale) -> Option<String> {
-        let run = self.runs.first()?;
+        let run = self.runs.first().filter(|_| !self.has_given_picture)?;
         let compares_rules = self.step.compare.iter().any(|other| other.rules.is_some());
         (!run.session.design().is_kaas() && !compares_rules).then(|| rules(run, locale))
     }

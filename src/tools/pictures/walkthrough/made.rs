@@ -1,7 +1,8 @@
 //! Makes slides follow a changing run, without losing what a user has done to them.
 //!
-//! Each slide stores what it was made from, so this also works after a reload, in a link and in a file.
+//! Each slide stores what it shows and its author's edits, so this also works after a reload, in a link and in a file.
 
+use orrery_model::kaas::cluster::ASSIGNMENT;
 use std::collections::BTreeMap;
 
 use orrery_model::base::collect::Collect;
@@ -13,12 +14,100 @@ use orrery_scenario::walkthrough::{
 };
 use orrery_session::Session;
 
-use super::arrange::{add_slides, insert, numbered, place};
+use super::arrange::{add_slides, insert, place};
 use super::slides::shortened;
 use super::{ShownStep, costs, positioned, split_costs};
 
 /// In the subject of a phase's slide, it follows that of the slide that was opened.
 const DETAIL: char = '/';
+/// The subject of the last slide begins with this.
+const COSTS: &str = "costs";
+
+/// What a slide is about.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Topic {
+    Setup,
+    /// A finding in a real snapshot. Its title does not come from the run.
+    Finding,
+    Action,
+    Phase,
+    Total,
+}
+
+/// A part of a caption.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Words {
+    Title,
+    Text,
+}
+
+impl Topic {
+    pub(super) fn of(step: &Step) -> Self {
+        let is_total = subject(step).map_or(costs::are_in(step), |own| own.starts_with(COSTS));
+        // Only a finding is made with a title and without a text.
+        let empty = digests(&Step::default());
+        let is_finding = step
+            .made
+            .as_ref()
+            .is_some_and(|made| made.text == empty.text && ![0, empty.title].contains(&made.title));
+        match step {
+            Step { phase: Some(_), .. } => Self::Phase,
+            Step { from: Some(_), .. } => Self::Action,
+            _ if is_total => Self::Total,
+            _ if is_finding => Self::Finding,
+            _ => Self::Setup,
+        }
+    }
+}
+
+impl Words {
+    /// Whether the narrator words this part. A stored slide can still have the words of an earlier run, which are not shown.
+    pub(super) fn is_narrated(self, step: &Step) -> bool {
+        let is_empty = |text: &Text| split_costs(text.get(Locale::English)).0.is_empty();
+        match (Edits::of(step), self) {
+            _ if Topic::of(step) == Topic::Finding => false,
+            (Some(edits), Self::Title) => !edits.title,
+            (Some(edits), Self::Text) => !edits.text,
+            (None, _) => is_empty(&step.title) && is_empty(self.of(step)),
+        }
+    }
+
+    pub(super) const fn of(self, step: &Step) -> &Text {
+        match self {
+            Self::Title => &step.title,
+            Self::Text => &step.text,
+        }
+    }
+
+    /// Writes the part in one language. That stands for the other too, until it is written as well.
+    pub fn edit(self, session: &Session, step: &mut Step, locale: Locale, words: &str) {
+        let is_finding = Topic::of(step) == Topic::Finding;
+        let is_edited = Edits::of(step)
+            .is_some_and(|edits| if self == Self::Title { edits.title } else { edits.text });
+        let is_first = self.is_narrated(step) || is_finding && !is_edited;
+        let mut made = step.made.as_mut().filter(|_| !is_finding);
+        let (text, digest, costs) = match self {
+            Self::Title => {
+                (&mut step.title, made.as_mut().map(|own| &mut own.title), String::new())
+            }
+            Self::Text => {
+                let (_, costs) = split_costs(step.text.get(locale));
+                (&mut step.text, made.as_mut().map(|own| &mut own.text), costs)
+            }
+        };
+        if is_first {
+            *text = Text::translated(|_| String::new());
+        }
+        // No words have this digest, so even an empty part is the author's.
+        digest.into_iter().for_each(|own| *own = 0);
+        text.set(locale, String::new());
+        // Without words of its own, a language has those of the other.
+        if !words.is_empty() || text.get(locale).is_empty() {
+            text.set(locale, shortened(words, TEXT_MAX - costs.len()) + &costs);
+        }
+        confirm_caption(session, step);
+    }
+}
 
 /// The parts of a slide that the user has changed.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
@@ -32,16 +121,13 @@ struct Edits {
 impl Edits {
     /// `None` for a slide that was written by hand.
     fn of(step: &Step) -> Option<Self> {
-        Some(Self::between(step.made.as_ref()?, &digests(step)))
-    }
-
-    const fn between(one: &Made, other: &Made) -> Self {
-        Self {
-            title: one.title != other.title,
-            text: one.text != other.text,
-            figure: one.figure != other.figure,
-            compare: one.compare != other.compare,
-        }
+        let (before, now) = (step.made.as_ref()?, digests(step));
+        Some(Self {
+            title: before.title != now.title,
+            text: before.text != now.text,
+            figure: before.figure != now.figure,
+            compare: before.compare != now.compare,
+        })
     }
 }
 
@@ -71,9 +157,19 @@ fn run_digest(session: &Session) -> u32 {
     ))
 }
 
-/// Whether a computed slide's caption is about another run than the session at its position.
+/// Whether an edited caption is about another run than the session at its position.
 pub(super) fn is_outdated(step: &Step, at_step: &Session) -> bool {
-    (step.made.as_ref()).is_some_and(|made| made.outdated || made.run != run_digest(at_step))
+    let is_written = Edits::of(step).is_some_and(|edits| edits.title || edits.text);
+    let made = step.made.as_ref().filter(|_| is_written && !shows_snapshot(at_step, step));
+    made.is_some_and(|made| made.outdated || made.run != run_digest(at_step))
+}
+
+/// Whether a computed slide is about a real cluster as it was found, which no design changes.
+pub(super) fn shows_snapshot(session: &Session, step: &Step) -> bool {
+    let is_untouched =
+        session.files().contains_key(ASSIGNMENT) && session.presented_actions().next().is_none();
+    let topic = (step.made.is_some() && step.compare.is_empty()).then(|| Topic::of(step));
+    topic == Some(Topic::Finding) || topic == Some(Topic::Setup) && is_untouched
 }
 
 /// Notes that the user has written or checked a slide's caption for the present run.
@@ -120,7 +216,7 @@ fn stamp(session: &Session, steps: &mut [Step], parent: Option<&str>, group: Opt
         let at_step = positioned(session, step);
         let mut started = at_step.actions().iter().take(at_step.actions_started());
         let name = match (started.next_back(), step.phase) {
-            _ if costs::are_in(step) => "costs".to_owned(),
+            _ if costs::are_in(step) => COSTS.to_owned(),
             (_, Some(phase)) if parent.is_some() => <&str>::from(phase).to_owned(),
             // If a release prints the kind otherwise, an older slide is only taken for that of an undone action.
             (Some(action), phase) if step.from.is_some() || phase.is_some() => {
@@ -204,7 +300,7 @@ impl ShownStep {
         let session = &self.runs.first()?.session;
         let group = (self.step.group.as_deref()).filter(|_| self.step.figure == FigureKind::Group);
         let (mut new, mut index) = (Vec::new(), 0);
-        add_slides(&mut new, 0, suggested);
+        insert(&mut new, 0, suggested);
         stamp(session, &mut new, None, group);
         while let Some(slide) = new.get(index) {
             let is_opened = |own: &&str| steps.iter().any(|step| is_detail_of(step, own));
@@ -212,9 +308,7 @@ impl ShownStep {
                 let shown = self.moved_to(slide.clone());
                 let mut details = Vec::from_iter(shown.iter().flat_map(Self::details));
                 stamp(session, &mut details, Some(parent), group);
-                for detail in details {
-                    new.push(numbered(detail, &new));
-                }
+                new.extend(details);
             }
             index += 1;
         }
@@ -250,21 +344,25 @@ fn add_missing(steps: &mut Vec<Step>, new: &[Step], dropped: &[String]) {
 /// The new slide, with the parts that the user has edited in the old one.
 fn merged(old: &Step, new: &Step) -> Option<Step> {
     let (edits, before, mut made) = (Edits::of(old)?, old.made.as_ref()?, new.made.clone()?);
-    let changes = Edits::between(before, &made);
-    let has_changed = before.outdated || before.run != made.run || changes.title || changes.text;
+    let has_changed = before.outdated
+        || before.run != made.run
+        || before.compare != made.compare
+        || old.at != new.at;
     made.outdated = (edits.title || edits.text) && has_changed;
+    made.title = if edits.title { before.title } else { made.title };
+    made.text = if edits.text { before.text } else { made.text };
     let [title, text, figure, compare] = [edits.title, edits.text, edits.figure, edits.compare]
         .map(|is_edited| if is_edited { old } else { new });
-    let with_costs = |locale| {
-        let [(words, _), (_, costs)] = [text, figure].map(|own| split_costs(own.text.get(locale)));
-        let whole = shortened(words, TEXT_MAX - costs.len()) + &costs;
-        whole.trim().to_owned()
+    let (_, costs) = split_costs(figure.text.get(Locale::English));
+    let with_costs = |text: &str| {
+        (shortened(split_costs(text).0, TEXT_MAX - costs.len()) + &costs).trim().to_owned()
     };
     Some(Step {
         title: title.title.clone(),
-        text: match edits.text == edits.figure {
-            true => text.text.clone(),
-            false => Text::translated(with_costs),
+        text: if edits.text || edits.figure {
+            text.text.map(with_costs)
+        } else {
+            text.text.clone()
         },
         figure: figure.figure,
         group: figure.group.clone(),

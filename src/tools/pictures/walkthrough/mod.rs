@@ -16,12 +16,13 @@
 mod arrange;
 mod caption;
 mod code;
-mod contrast;
+
 mod costs;
 mod draw;
 pub mod export;
 mod labels;
 mod made;
+mod narrated;
 mod picture;
 mod slides;
 
@@ -36,7 +37,7 @@ use orrery_model::base::messages::{Locale, Message};
 use orrery_model::base::names::shown;
 use orrery_review::Picture;
 use orrery_scenario::walkthrough::{Comparison, FigureKind, Step, Text};
-use orrery_session::{Contrast, Job, Run, Scene, Session};
+use orrery_session::{Job, Run, Scene, Session};
 use orrery_snapshot::Check;
 
 pub use self::draw::Drawn;
@@ -46,7 +47,7 @@ pub use self::{
     code::{CodeBlock, CodeKind, code_blocks, marked_parts},
     costs::{figure_of, set_figure, split_costs},
     draw::Fitted,
-    made::{confirm_caption, drop_slide, is_edited, made_view, open_slide, take_dropped},
+    made::{Words, confirm_caption, drop_slide, is_edited, made_view, open_slide, take_dropped},
     picture::{guarantee_slides, review_slides},
     slides::plain,
 };
@@ -72,8 +73,9 @@ pub struct ShownStep {
     picture: Option<Arc<Picture>>,
     /// So does this.
     answer: Option<Arc<Answer>>,
-    contrast: Arc<OnceLock<Contrast>>,
-    costs: Arc<OnceLock<(Message, costs::Table)>>,
+    /// Whether a view has computed the picture, which then need not have the session's design.
+    has_given_picture: bool,
+    accounts: Arc<narrated::Accounts>,
 }
 
 #[derive(Clone, Debug)]
@@ -112,6 +114,26 @@ pub fn show_all(session: &Session) -> Result<Vec<ShownStep>, Message> {
     Ok(all)
 }
 
+/// The runs that a session's steps need beside its own.
+#[must_use]
+pub fn compared_runs(session: &Session) -> Vec<Comparison> {
+    let mut all = Vec::new();
+    for step in session.walkthrough() {
+        for other in step.compare.iter().cloned().chain(without_design(session, step)) {
+            if !all.contains(&other) {
+                all.push(other);
+            }
+        }
+    }
+    all
+}
+
+/// The run that a step shows in place of the session's, if the design does not apply to it.
+fn without_design(session: &Session, step: &Step) -> Option<Comparison> {
+    (!session.timed_design().is_kaas() && made::shows_snapshot(session, step))
+        .then(|| session.comparison_with_kaas())
+}
+
 impl ShownStep {
     /// `compared` returns the finished [`Session::compared`].
     ///
@@ -129,6 +151,9 @@ impl ShownStep {
                 .with("field", field)
                 .with("reason", vec![reason])
         };
+        let real = without_design(session, step).map(|other| compared(&other)).transpose();
+        let real = real.map_err(|reason| problem("compare", reason))?;
+        let session = real.as_ref().unwrap_or(session);
         for (field, time) in [("at", step.at), ("from", step.from)] {
             if let Some(time) = time.filter(|time| *time > session.end()) {
                 let reason = Message::new(keys::WALKTHROUGH_NO_TIME).with("time", time);
@@ -177,8 +202,8 @@ impl ShownStep {
             answer: Check::in_caption(step.text.get(Locale::English))
                 .and_then(|check| check.answer(run.playback(), at_step.now()))
                 .map(Arc::new),
-            contrast: Arc::default(),
-            costs: Arc::default(),
+            has_given_picture: false,
+            accounts: Arc::default(),
         };
         for (number, answer) in step.answers.iter().enumerate() {
             let checked = session.with_answer(answer);
@@ -190,31 +215,54 @@ impl ShownStep {
     /// The step with a picture that a view has computed, in place of its figure.
     #[must_use]
     pub fn with_picture(mut self, picture: Picture) -> Self {
-        self.picture = Some(Arc::new(picture));
+        (self.picture, self.has_given_picture) = (Some(Arc::new(picture)), true);
         self
     }
 
     /// The title with its placeholders filled.
     #[must_use]
     pub fn title(&self, locale: Locale) -> String {
-        self.say(&self.step.title, locale)
+        self.words(Words::Title, locale).join(" ")
     }
 
     /// The text with its placeholders filled.
     #[must_use]
     pub fn text(&self, locale: Locale) -> String {
-        self.say(&self.step.text, locale)
+        self.paragraphs(locale).join(" ")
     }
 
     /// The paragraphs of [`Self::text`]. None of them is empty.
     #[must_use]
     pub fn paragraphs(&self, locale: Locale) -> Vec<String> {
-        let written = caption::paragraphs(self.step.text.get(locale));
+        self.words(Words::Text, locale)
+    }
+
+    fn words(&self, part: Words, locale: Locale) -> Vec<String> {
+        if let Some(messages) = self.narration(part, locale) {
+            return messages
+                .iter()
+                .map(|own| caption::readable(&own.text_in(locale).replace('`', "")))
+                .collect();
+        }
+        let written = caption::paragraphs(part.of(&self.step).get(locale));
         let filled = written.iter().map(|text| caption::filled(self, text, 0, locale));
         filled.filter(|text| !text.is_empty()).collect()
     }
 
-    /// Says that the run has changed since the caption was computed or edited.
+    /// `None` if the author has written the part.
+    fn narration(&self, part: Words, locale: Locale) -> Option<Vec<Message>> {
+        let (title, paragraphs) = part.is_narrated(&self.step).then(|| self.narrated(locale))??;
+        Some(if part == Words::Title { vec![title] } else { paragraphs })
+    }
+
+    /// A part as its author edits it. It is empty if only the other language has been written.
+    #[must_use]
+    pub fn editable(&self, part: Words, locale: Locale) -> String {
+        let written = || split_costs(part.of(&self.step).written_in(locale)).0.to_owned();
+        self.narration(part, locale).map_or_else(written, |own| slides::as_caption(&own, locale))
+    }
+
+    /// Says that the run has changed since the caption was edited.
     #[must_use]
     pub fn outdated_notice(&self, locale: Locale) -> Option<String> {
         self.is_outdated.then(|| Message::new(keys::SLIDE_OUTDATED).text_in(locale))
@@ -315,12 +363,22 @@ impl ShownStep {
             && self.runs.iter().zip(&other.runs).all(is_same)
     }
 
-    /// Shares its group's history with an earlier step that shows the same group in the same runs.
+    /// Shares its group's history with an earlier step that shows the same group in the same runs, and also its
+    /// accounts if only their words differ.
     #[must_use]
     pub fn sharing(mut self, earlier: &[Self]) -> Self {
         if let Some(earlier) = earlier.iter().rfind(|earlier| earlier.has_histories_of(&self)) {
             for (run, same) in self.runs.iter_mut().zip(&earlier.runs) {
                 run.history = same.history.clone();
+            }
+            let wordless = |own: &Self| Step {
+                title: Text::default(),
+                text: Text::default(),
+                made: None,
+                ..own.step.clone()
+            };
+            if wordless(&self) == wordless(earlier) && self.costs_group() == earlier.costs_group() {
+                self.accounts = earlier.accounts.clone();
             }
         }
         self

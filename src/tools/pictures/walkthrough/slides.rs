@@ -1,12 +1,9 @@
-//! Makes the slides of a history: the setup, one for each action, and the conclusion. Phases get theirs on request.
+//! Chooses what the slides of a history show: the setup, each action, and the costs. Phases get theirs on request.
 
 use orrery_figure::cluster::ClusterState;
-use orrery_measure::answer::{Answer, sentence, value};
-use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Locale, Message};
-use orrery_model::base::names;
 use orrery_scenario::walkthrough::{FigureKind, STEPS_MAX, Step, TEXT_MAX, Text};
-use orrery_session::{Caption, PhaseKind, Session};
+use orrery_session::{Account, Phase, PhaseKind, Session};
 
 use super::caption::LITERAL_BRACE;
 use super::draw::is_chart;
@@ -18,27 +15,24 @@ const CHART_ROWS_MAX: usize = 8;
 
 impl ShownStep {
     /// The slides of the whole history, with this step's comparison. If this step shows a group's figure, so do they.
-    /// `ranking` is the conclusion of the comparison, if it has one of its own.
-    pub fn slides(&self, ranking: Option<Answer>) -> impl Iterator<Item = Step> {
-        let session = self.runs.first().map(|run| &run.session);
-        let ends = session.map(ends).unwrap_or_default();
-        let actions = ends.clone().into_iter();
+    pub fn slides(&self) -> impl Iterator<Item = Step> {
+        let ends = self.runs.first().map(|run| ends(&run.session)).unwrap_or_default();
         let has_actions = |run: &ShownRun| run.session.presented_actions().next().is_some();
-        let last = self.runs.iter().any(has_actions).then_some((ends, ranking));
-        let last = last.into_iter().map(|(ends, ranking)| self.total(&ends, ranking));
-        let actions = actions.flat_map(|end| {
-            let result = self.after(end, true);
-            let rebalance = result.as_ref().and_then(|step| self.rebalance_after(step));
-            [result, rebalance]
+        let last = self.runs.iter().any(has_actions).then(|| ends.clone());
+        let actions = ends.into_iter().filter_map(|end| self.after(end, true)).flat_map(|result| {
+            let later = self.phases_after(&result).unwrap_or_default();
+            [result].into_iter().chain(later)
         });
-        let actions = actions.filter(Option::is_some).take(STEPS_MAX - 2);
-        [self.setup()].into_iter().chain(actions).chain(last).flatten()
+        let last = last.into_iter().filter_map(|ends| self.total_slide(&ends));
+        self.setup().into_iter().chain(actions.take(STEPS_MAX - 2)).chain(last)
     }
 
     /// Whether it shows the result of an action, which has [details](Self::details).
     #[must_use]
     pub fn has_details(&self) -> bool {
-        let has_phases = |run: &ShownRun| !run.session.phases().is_empty();
+        let has_phases = |run: &ShownRun| {
+            run.session.phases().iter().any(|phase| run.session.phase_title(phase).is_some())
+        };
         self.runs.first().is_some_and(has_phases) && self.step.phase.is_none() && !self.has_costs()
     }
 
@@ -52,7 +46,7 @@ impl ShownStep {
             _ => (0..0, 0..0),
         };
         let actions = actions.map(|index| self.after(index + 1, false));
-        actions.chain(phases.map(|index| self.phase(index))).flatten()
+        actions.chain(phases.map(|index| self.phase(&self.runs.first()?.session, index))).flatten()
     }
 
     /// The slide of the action that ends after this many actions, or with `sums_up` of the rolling restart that it ends.
@@ -60,7 +54,7 @@ impl ShownStep {
         let mut session = self.runs.first()?.session.clone();
         session.seek_action(end);
         if !sums_up && session.ended_restart().is_some() {
-            // At its last instant, the session would describe the whole restart instead of this action.
+            // Its last instant stands for the whole restart.
             session.seek_position(session.position_at(end, session.now().saturating_sub(1)));
             // An action that another follows at once has no such instant.
             if session.actions_started() < end {
@@ -87,19 +81,20 @@ impl ShownStep {
         }
         step.from = session.actions().get(end.checked_sub(1)?).map(|last| last.at);
         let mut shown = self.moved_to(step)?;
-        let action = if is_restart {
-            keys::SLIDE_RESTART.into()
-        } else {
-            session.label(&session.actions().get(end - 1)?.kind)
-        };
-        if let Some(caption) = shown.contrast_rules(action) {
-            let step = shown.captioned(&|_| Some(caption.clone()));
+        if shown.compares_designs() {
             // A difference is measured, and therefore shown, at the end.
-            return Some(if shown.contrast()?.has_difference() {
-                step
-            } else {
-                at_worst(step, session, None)
-            });
+            if let Some(account) =
+                shown.of_action(Locale::English).filter(|own| own.narration.finding.is_some())
+            {
+                let (is_past, is_within_brokers) = (account.is_past(), account.is_within_brokers());
+                (shown.step.figure, shown.step.group) = match is_past {
+                    true => (FigureKind::Placement, None),
+                    false => (FigureKind::Cluster, shown.example().map(|(group, _)| group)),
+                };
+                shown.step.parts = is_within_brokers.then(Vec::new);
+                return Some(shown.step);
+            }
+            return Some(at_worst(shown.step, session, None));
         }
         let pauses = |run: &ShownRun| run.session.longest_pause(None).is_some();
         if is_compared && shown.step.figure == FigureKind::Cluster && shown.runs.iter().any(pauses)
@@ -107,80 +102,67 @@ impl ShownStep {
             (shown.step.figure, shown.step.group) = (FigureKind::Placement, None);
         }
         let group = self.own_group(&shown.step);
-        if self.compares_variants() {
-            return Some(shown.captioned(&|locale| shown.worst_run(false, group, locale)));
-        }
-        let answer = group.and_then(|id| match self.runs.len() {
-            1 => session.group_answer(id),
-            _ => session.slide_answer(false, true, group, &|name| shown.for_group(name, group)),
-        });
-        let caption = match answer {
-            Some(answer) => Session::caption_of(answer),
-            None => session.action_caption(is_compared)?,
-        };
-        let step = shown.captioned(&|_| Some(caption.clone()));
-        Some(if self.runs.len() == 1 { at_worst(step, session, group) } else { step })
+        Some(if is_compared { shown.step } else { at_worst(shown.step, session, group) })
     }
 
-    /// The slide of a group's rebalance, if the slide of its action rests on the wait before it.
-    fn rebalance_after(&self, result: &Step) -> Option<Step> {
+    /// The phases that the slide of an action does not show: a group's rebalance if the slide rests on the wait before
+    /// it, and the first commit that loses offsets.
+    fn phases_after(&self, result: &Step) -> Option<Vec<Step>> {
+        let own = super::positioned(&self.runs.first()?.session, result);
+        let phases = own.phases();
+        let first = phases.iter().position(|phase| phase.kind == PhaseKind::State);
         let is_of_group = result.figure == FigureKind::Group && self.runs.len() == 1;
-        let shown = is_of_group.then(|| self.moved_to(result.clone()))??;
-        let phases = shown.runs.first()?.session.phases();
-        let first = phases.iter().position(|phase| phase.kind == PhaseKind::State)?;
-        // The slide rests on the first request of the rebalance, if there is one, because the figure draws that.
-        let request = phases
-            .iter()
-            .skip(first)
-            .position(|phase| matches!(phase.kind, PhaseKind::Request | PhaseKind::Heartbeat));
-        let step = (result.at? < phases.get(first)?.at)
-            .then(|| shown.phase(first + request.unwrap_or_default()))??;
-        Some(Step { title: plain(&keys::SLIDE_REBALANCE.into()), ..step })
+        let rebalance =
+            first.filter(|first| is_of_group && result.at < phases.get(*first).map(|own| own.at));
+        let rebalance = rebalance.and_then(|first| {
+            // The slide rests on the first request of the rebalance, if there is one, because the figure draws that.
+            let is_request =
+                |phase: &Phase| matches!(phase.kind, PhaseKind::Request | PhaseKind::Heartbeat);
+            self.phase(
+                &own,
+                first + phases.iter().skip(first).position(is_request).unwrap_or_default(),
+            )
+        });
+        let loss = (own.actions_started()..=own.after_action().actions_started()).find_map(|end| {
+            let phases = own.phases_of(end.checked_sub(1)?);
+            let index = phases.iter().position(|phase| phase.kind == PhaseKind::Loss)?;
+            let mut session = own.clone();
+            session.seek_action(end);
+            let group = phases.get(index)?.group.as_deref().map(str::to_owned);
+            Some(Step { figure: FigureKind::Offsets, group, ..self.phase(&session, index)? })
+        });
+        Some(rebalance.into_iter().chain(loss).collect())
     }
 
     /// The group that a slide's numbers are limited to: the one that is open, unless rules or branches are compared.
     fn own_group(&self, slide: &Step) -> Option<&str> {
         let is_open = self.step.figure == FigureKind::Group && slide.group == self.step.group;
-        self.step.group.as_deref().filter(|_| is_open && self.contrast().is_none())
+        self.step
+            .group
+            .as_deref()
+            .filter(|_| is_open && !self.compares_designs() && !self.compares_actions())
     }
 
-    /// Adds the group to an action, unless that is about its consumers.
-    fn for_group(&self, action: Message, group: Option<&str>) -> Message {
-        let Some(group) = group.filter(|_| self.needs_brokers) else {
-            return action;
-        };
-        let message = Message::new(keys::SLIDE_FOR_GROUP).with("action", vec![action]);
-        message.with("group", names::shown(group))
-    }
-
-    /// The slide of a phase. `None` if a step cannot tell the phase from another one at the same instant.
-    fn phase(&self, index: usize) -> Option<Step> {
-        let mut session = self.runs.first()?.session.clone();
+    /// The slide of a phase of the session's action. `None` if its system is not among the runs.
+    fn phase(&self, session: &Session, index: usize) -> Option<Step> {
+        let mut session = session.clone();
         session.seek_phase(index);
-        let phase = session.phases().get(index)?;
-        let mut runs = self.runs.iter().map(ShownRun::run);
-        let run = match phase.flavor {
-            Some(flavor) => Some(runs.position(|run| run.flavor() == flavor)?),
-            None => None,
+        let (phase, earlier) = session.phases().get(..=index)?.split_last()?;
+        // A phase without a title would repeat the slide of its action.
+        session.phase_title(phase)?;
+        let is_shown =
+            phase.flavor.is_none_or(|own| self.runs.iter().any(|run| run.run().flavor() == own));
+        let alike = earlier.iter().filter(|other| (other.kind, other.at) == (phase.kind, phase.at));
+        let step = Step {
+            phase: Some(phase.kind),
+            phase_index: Some(alike.count()),
+            ..self.focused(&session, session.step_of_action())
         };
-        let (title, text) = session.phase_caption()?;
-        let step =
-            Step { phase: Some(phase.kind), ..self.focused(&session, session.step_of_action()) };
-        let step = self.moved_to(step)?.captioned(&|locale| {
-            let title = match run {
-                Some(run) if self.runs.len() > 1 => Message::new(keys::SLIDE_SYSTEM)
-                    .with("system", self.label(run, locale))
-                    .with("title", vec![title.clone()]),
-                _ => title.clone(),
-            };
-            Some((title, Vec::from_iter(text.clone())))
-        });
-        session.seek_step(&step);
-        (session.phase_index() == Some(index)).then_some(step)
+        Some(self.moved_to(step).filter(|_| is_shown)?.step)
     }
 
     /// The conclusion, with the costs of all actions below a chart that no slide has shown yet.
-    fn total(&self, ends: &[usize], ranking: Option<Answer>) -> Option<Step> {
+    fn total_slide(&self, ends: &[usize]) -> Option<Step> {
         let mut session = self.runs.first()?.session.clone();
         let of_consumers = ends.iter().rev().find_map(|end| {
             session.seek_action(*end);
@@ -206,35 +188,14 @@ impl ShownStep {
             group,
             ..session.step_here()
         })?;
-        let group = self.own_group(&shown.step);
-        let (subject, contrast) = (shown.total_of(group), shown.contrast());
-        let has_lost = |run: &ShownRun| !matches!(run.session.lost_and_exposed(), [0, _]);
-        let answer = match ranking {
-            // A loss that has happened matters more than any difference, and only its run's answer names it.
-            None if self.compares_variants() && shown.runs.iter().any(has_lost) => None,
-            None if self.compares_variants() => contrast.map(|contrast| contrast.answer.clone()),
-            None if self.runs.len() > 1 => {
-                session.slide_answer(true, true, group, &|_| subject.clone())
-            }
-            None => session.total_answer(&subject, group),
-            ranking => ranking,
-        };
-        // A slide has no notes, so the last one says on what the risk to offsets depends.
-        let mut sessions = shown.runs.iter().map(|run| &run.session);
-        let condition = sessions.find_map(|session| session.offsets_risk_condition(group));
-        let mut step = shown.captioned(&|locale| {
-            let (title, mut paragraphs) = match &answer {
-                Some(answer) => Session::caption_of(answer.clone()),
-                None => shown.worst_run(true, group, locale)?,
-            };
-            paragraphs.extend(condition.clone());
-            Some((title, paragraphs))
-        });
+        let mut step = shown.step.clone();
         // Both runs would have the same chart.
-        if contrast.is_some_and(|contrast| contrast.is_within_brokers) {
+        if shown.compares_designs()
+            && shown.total(Locale::English).is_some_and(Account::is_within_brokers)
+        {
             step.figure = FigureKind::Cluster;
         }
-        costs::add_to(&mut step, group.is_some());
+        costs::add_to(&mut step, self.own_group(&shown.step).is_some());
         Some(step)
     }
 
@@ -243,77 +204,9 @@ impl ShownStep {
         let mut session = self.runs.first()?.session.clone();
         let first = session.presented_actions().next();
         session.seek_action(first.unwrap_or(usize::MAX));
-        let step = Step {
-            group: self.contrast().and_then(|_| Some(self.example()?.0)),
-            ..session.step_here()
-        };
-        let shown = self.moved_to(self.focused(&session, step))?;
-        let scene = session.primary().scene();
-        let group = shown.group.as_ref().and_then(|id| scene.group(id));
-        let title = match group.map(|group| (names::shown(&group.id), &group.coordinator)) {
-            Some(_) if shown.step.figure == FigureKind::Cluster => Message::new(keys::SLIDE_SETUP)
-                .with("groups", u64_of(scene.groups.len()))
-                .with("brokers", u64_of(scene.brokers.len())),
-            Some((group, Some(broker))) => Message::new(keys::SLIDE_GROUP)
-                .with("broker", session.primary().broker_name(broker))
-                .with("group", group),
-            Some((group, None)) => Message::new(keys::FIGURE_UNSERVED).with("group", group),
-            None => keys::SLIDE_NO_GROUP.into(),
-        };
-        let text = self.compared_rule().unwrap_or(keys::SLIDE_COORDINATOR.into());
-        Some(shown.captioned(&|_| Some((title.clone(), vec![text.clone()]))))
-    }
-
-    /// The answer of the run that fares worst, and then those of the others. Branches differ in their actions,
-    /// so the slide of an action leads with its own, and leaves out a branch whose last action is older.
-    fn worst_run(&self, is_total: bool, group: Option<&str>, locale: Locale) -> Option<Caption> {
-        let names_actions = !is_total && self.compares_actions();
-        let is_recent = |session: &Session| {
-            let started = session.actions().iter().take(session.actions_started());
-            started.map(|action| action.at).next_back() >= self.step.from
-        };
-        let runs = self.runs.iter().map(|run| &run.session).enumerate();
-        let runs = runs.filter(|(_, session)| !names_actions || is_recent(session));
-        let rank = |(index, session): &(usize, &Session)| {
-            (names_actions && *index == 0, session.severity(is_total, group))
-        };
-        let (worst, session) = runs.clone().rev().max_by_key(rank)?;
-        let in_run = |action: Message, index| {
-            let run = Message::new(keys::SLIDE_RUN).with("run", self.label(index, locale));
-            run.with("action", vec![action])
-        };
-        let mut answer = session.slide_answer(is_total, false, group, &|action| {
-            let action = self.for_group(action, group);
-            if is_total {
-                in_run(self.total_of(group), worst)
-            } else if !session.design().is_kaas() && !names_actions {
-                // The answer already names a faulty variant, so it needs no label of the run.
-                action
-            } else {
-                in_run(action, worst)
-            }
-        })?;
-        let others = runs.filter(|(index, _)| *index != worst);
-        let others = others.filter_map(|(index, other)| {
-            let answer = other.slide_answer(is_total, false, group, &|action| {
-                if names_actions {
-                    in_run(action, index)
-                } else {
-                    value::name(&self.label(index, locale))
-                }
-            });
-            Some(sentence(answer?.conclusion))
-        });
-        answer.reason = None;
-        answer.limits.splice(..0, others);
-        Some(Session::caption_of(answer))
-    }
-
-    /// Whether the runs differ in more than their system, so that the session has no answer for all of them.
-    fn compares_variants(&self) -> bool {
-        let systems = self.runs.first().map_or(&[][..], |run| run.session.runs());
-        let flavors = systems.iter().map(|run| run.flavor());
-        self.runs.len() > 1 && !flavors.eq(self.runs.iter().map(|run| run.run().flavor()))
+        let example = self.example().filter(|_| self.compares_designs());
+        let step = Step { group: example.map(|(group, _)| group), ..session.step_here() };
+        Some(self.moved_to(self.focused(&session, step))?.step)
     }
 
     /// Keeps this step's group in view, unless the action is about the consumers of another.
@@ -345,21 +238,6 @@ impl ShownStep {
         };
         show(step.clone())
             .or_else(|| show(Step { figure: FigureKind::Cluster, group: None, ..step }))
-    }
-
-    fn captioned(&self, caption: &dyn Fn(Locale) -> Option<Caption>) -> Step {
-        let mut step = Step {
-            title: Text::translated(|_| String::new()),
-            text: Text::translated(|_| String::new()),
-            ..self.step.clone()
-        };
-        for locale in [Locale::English, Locale::Chinese] {
-            if let Some((title, paragraphs)) = caption(locale) {
-                step.title.set(locale, as_caption(&[title], locale));
-                step.text.set(locale, as_caption(&paragraphs, locale));
-            }
-        }
-        step
     }
 }
 

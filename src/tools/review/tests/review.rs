@@ -42,7 +42,7 @@ fn redesigned(cluster: &Session, rules: &str) -> Session {
 fn compare(review: &mut Review, cluster: &Session, rules: &str) -> Comparison {
     review.update(&redesigned(cluster, rules));
     while review.advance().unwrap() {}
-    review.comparison()
+    review.comparison(Population::Generated)
 }
 
 fn of(rules: &str) -> &'static Comparison {
@@ -199,10 +199,10 @@ fn each_difference_of_a_bundle_names_its_change() {
 #[test]
 fn first_event_is_known_before_the_others_and_before_any_search() {
     let mut review = Review::new(&redesigned(&old_example(), "offsetsLoad=always"));
-    while review.comparison().events.is_empty() {
+    while review.comparison(Population::Generated).events.is_empty() {
         assert!(review.advance().unwrap());
     }
-    let early = review.comparison();
+    let early = review.comparison(Population::Generated);
     assert_eq!((early.events.len(), early.guarantees.len()), (1, 0));
     assert_eq!(early.conclusion, None);
 }
@@ -339,7 +339,7 @@ fn a_situation_that_is_played_on_the_cluster_loses_offsets_where_its_cell_says()
 fn the_review_of_the_newest_release_says_what_is_left_and_what_prevents_that() {
     let mut review = Review::new(&example());
     while review.advance().unwrap() {}
-    let comparison = review.comparison();
+    let comparison = review.comparison(Population::Generated);
     let conclusion = comparison.conclusion.as_ref().unwrap().text();
     assert!(conclusion.starts_with("In kaas 0.3.68, a move can lose offsets"), "{conclusion}");
     assert_eq!(comparison.table.main_outcome().unwrap().situation, Situation::Return);

@@ -1,6 +1,7 @@
 //! What a changed timer does to the events of a review.
 
 use orrery_measure::answer::Metric;
+use orrery_review::Population;
 use orrery_review::{Event, Review, Trend};
 use orrery_session::TimedDesign;
 use orrery_testing::random::{Random, every_seed};
@@ -18,10 +19,15 @@ fn crash_under(
     let mut design = TimedDesign::default();
     design.set(timer, &ms.to_string()).unwrap();
     review.update(&cluster.redesign(design).unwrap().finish().unwrap());
-    while review.comparison().events.iter().all(|own| own.event != Event::Crash) {
+    while review
+        .comparison(Population::Generated)
+        .events
+        .iter()
+        .all(|own| own.event != Event::Crash)
+    {
         review.advance().unwrap();
     }
-    let rows = review.comparison().events.remove(0).rows;
+    let rows = review.comparison(Population::Generated).events.remove(0).rows;
     let row = |metric| rows.iter().find(|row| row.measure == metric).unwrap();
     let [outage, moves] = [Metric::LongestOutage, Metric::Moves]
         .map(|metric| row(metric).values.each_ref().map(|own| own.amount.number.unwrap()));

@@ -11,6 +11,7 @@ mod section;
 mod selection;
 mod slides;
 
+use self::selection::Selection;
 use yew::prelude::*;
 
 use self::choices::Choices;
@@ -52,7 +53,9 @@ pub fn DesignView(props: &ClusterViewProps) -> Html {
         // A phone can have been scrolled to the button that opens this view.
         dom::find(".design-choices > .link").iter().for_each(dom::bring_into_view);
     });
-    let (review, section) = (use_review(document), Section::open(&props.options, document));
+    let population = Selection::of(&props.options, document).population;
+    let (review, section) =
+        (use_review(document, population), Section::open(&props.options, document));
     let choices = html! { <Choices view={props.clone()} {section} /> };
     let example = (props.on_navigate).reform(|_| Navigation::Present(Some(WORKED_EXAMPLE)));
     html! {

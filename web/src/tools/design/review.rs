@@ -4,7 +4,7 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use js_sys::Date;
-use orrery_review::{Comparison, Completion, Review};
+use orrery_review::{Comparison, Completion, Population, Review};
 use orrery_session::Session;
 use yew::prelude::*;
 
@@ -44,9 +44,9 @@ impl Known {
         html! { <progress aria-label={t(keys::DESIGN_COMPARING)} value={done.to_string()} max={total.to_string()} /> }
     }
 
-    fn of(review: &Review, error: Option<String>) -> Same<Self> {
+    fn of(review: &Review, population: Population, error: Option<String>) -> Same<Self> {
         Same::new(Self {
-            comparison: review.comparison(),
+            comparison: review.comparison(population),
             completion: review.completion(),
             has_clusters: review.has_clusters(),
             error,
@@ -56,15 +56,15 @@ impl Known {
 
 /// Compares the document's design with kaas. It renders again with each result.
 #[hook]
-pub fn use_review(document: &Document) -> Same<Known> {
-    let known = use_memo(document.clone(), |document| {
+pub fn use_review(document: &Document, population: Population) -> Same<Known> {
+    let known = use_memo((document.clone(), population), |(document, _)| {
         RefCell::new(with_review(document, |review| {
             review.update(document);
-            Known::of(review, None)
+            Known::of(review, population, None)
         }))
     });
     let (shared, update) = (known.clone(), use_force_update());
-    use_effect_with(document.clone(), move |document| {
+    use_effect_with((document.clone(), population), move |(document, _)| {
         let document = document.clone();
         let is_current = Rc::new(Cell::new(true));
         let is_wanted = is_current.clone();
@@ -80,7 +80,7 @@ pub fn use_review(document: &Document) -> Same<Known> {
                     let outcome = run_slice(review);
                     has_work = outcome == Ok(true);
                     let is_new = outcome.is_err() || review.results() != results;
-                    is_new.then(|| Known::of(review, outcome.err()))
+                    is_new.then(|| Known::of(review, population, outcome.err()))
                 });
                 if let Some(news) = news {
                     shared.replace(news);

@@ -21,8 +21,8 @@ pub struct ReviewProps {
 
 #[component]
 pub fn PresentReview(props: &ReviewProps) -> Html {
-    let review = use_review(&props.document);
     let selection = Selection::of(&props.route.options(View::Cluster), &props.document);
+    let review = use_review(&props.document, selection.population);
     let slides = use_memo((review.clone(), selection), |(review, selection)| {
         let comparison = review.is_complete().then_some(&review.comparison)?;
         let slides =
@@ -32,7 +32,7 @@ pub fn PresentReview(props: &ReviewProps) -> Html {
     });
     let error = match &*slides {
         Some(Ok(document)) => {
-            return html! { <Presenter document={document.clone()} route={props.route.clone()} on_navigate={&props.on_navigate} on_open={&props.on_open} /> };
+            return html! { <Presenter document={document.clone()} own={props.document.clone()} route={props.route.clone()} on_navigate={&props.on_navigate} on_open={&props.on_open} /> };
         }
         Some(Err(error)) => Some(error),
         None => review.error.as_ref(),

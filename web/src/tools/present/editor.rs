@@ -1,7 +1,7 @@
 //! Edits the presented step, below the overview of all.
 
 use orrery_pictures::walkthrough::{
-    ShownStep, confirm_caption, figure_of, set_figure, split_costs,
+    ShownStep, Words, confirm_caption, figure_of, set_figure, split_costs,
 };
 use orrery_scenario::walkthrough::{Comparison, FigureKind, Step, TEXT_MAX, Text};
 use yew::prelude::*;
@@ -38,14 +38,18 @@ pub struct EditorProps {
 pub fn Editor(editor: &EditorProps) -> Html {
     let (props, index) = (&editor.presenter, editor.presenter.index());
     let step = &props.document.walkthrough()[index];
-    let (words, costs) = split_costs(step.text.get(locale()));
-    let text = |field: fn(&mut Step) -> &mut Text, end: String| {
-        let document = props.document.clone();
-        changing(props, move |steps, event: InputEvent| {
-            field(&mut steps[index]).set(locale(), dom::value(&event) + &end);
-            confirm_caption(&document, &mut steps[index]);
+    let field = |part: Words, stored: &Text| {
+        let (document, (other, costs)) =
+            (props.document.clone(), split_costs(stored.get(locale())));
+        let value = editor
+            .shown
+            .as_ref()
+            .map_or_else(|| other.to_owned(), |shown| shown.editable(part, locale()));
+        let oninput = changing(props, move |steps, event: InputEvent| {
+            part.edit(&document, &mut steps[index], locale(), &dom::value(&event));
             index
-        })
+        });
+        html! { <textarea rows="3" maxlength={(TEXT_MAX - costs.len()).to_string()} placeholder={other.to_owned()} {value} {oninput} /> }
     };
     let document = props.document.clone();
     let confirm = changing(props, move |steps, _: MouseEvent| {
@@ -61,12 +65,8 @@ pub fn Editor(editor: &EditorProps) -> Html {
         <section class="present-editor" aria-label={t(keys::PRESENT_EDIT)}>
             <Overview presenter={props.clone()} shown={editor.shown.clone()} compared={editor.compared.clone()} />
             <div class="present-fields">
-                <label>{ t(keys::PRESENT_TITLE) }
-                    <textarea rows="3" maxlength={TEXT_MAX.to_string()} value={step.title.get(locale()).to_owned()} oninput={text(|step| &mut step.title, String::new())} />
-                </label>
-                <label>{ t(keys::PRESENT_TEXT) }
-                    <textarea rows="3" maxlength={(TEXT_MAX - costs.len()).to_string()} value={words.to_owned()} oninput={text(|step| &mut step.text, costs.clone())} />
-                </label>
+                <label>{ t(keys::PRESENT_TITLE) }{ field(Words::Title, &step.title) }</label>
+                <label>{ t(keys::PRESENT_TEXT) }{ field(Words::Text, &step.text) }</label>
                 if notice.is_some() { <button type="button" class="btn small" onclick={confirm}>{ t(keys::PRESENT_CONFIRM) }</button> }
                 { choice(props, keys::STORY_FIGURE, figures, figure, |step, name| set_figure(step, name.parse().ok())) }
                 { group(props, step) }

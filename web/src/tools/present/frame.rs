@@ -34,7 +34,7 @@ pub fn bar(props: &PresenterProps, shown: Option<&ShownStep>) -> Html {
                 <button type="button" class="btn ghost" aria-pressed={is_editing.to_string()} onclick={props.on_navigate.reform(move |_| Navigation::EditStep(!is_editing))}>{ t(keys::PRESENT_EDIT) }</button>
             }
             if !props.route.presents_review() { <button type="button" class="btn ghost" onclick={explore(props, shown)}>{ t(keys::PRESENT_EXPLORE) }</button> }
-            <ShareMenu document={props.document.clone()} route={props.route.after(Navigation::EditStep(false))} locale={locale()} />
+            <ShareMenu document={props.own.as_ref().unwrap_or(&props.document).clone()} route={props.route.after(Navigation::EditStep(false))} locale={locale()} />
             <button type="button" class="btn ghost icon" aria-label={t(keys::PRESENT_CLOSE)} title={t(keys::PRESENT_CLOSE)} onclick={props.on_navigate.reform(|_| Navigation::Leave)}>{ ui::icon("x") }</button>
         </div>
     }

@@ -183,16 +183,12 @@ async fn followed(
     for other in &step.compare {
         runs.push(finish(document.compared(other)).await?);
     }
-    let ranking = match group.filter(|_| variations.len() > 1) {
-        Some(group) => Some(document.ranking_answer(group, &variations, finish).await?),
-        None => None,
-    };
     let mut runs = runs.into_iter();
     let mut next = |_: &Comparison| Ok(runs.next().expect("each comparison has its run"));
     let shown = ShownStep::new(document, 0, &step, &mut next).map_err(|error| tell(&error))?;
     let mut suggested = findings(document);
     // The findings take the place of the setup.
-    let slides = shown.slides(ranking).skip(usize::from(!suggested.is_empty()));
+    let slides = shown.slides().skip(usize::from(!suggested.is_empty()));
     suggested.extend(collected(slides, task).await?);
     if let Some(index) = shown.follow(&mut steps, suggested) {
         notice::info(say(keys::PRESENT_UNDONE).count("number", index + 1).text());

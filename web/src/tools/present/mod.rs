@@ -42,6 +42,10 @@ pub struct PresenterProps {
     pub route: Route,
     #[prop_or_default]
     pub built_in: Option<BuiltIn>,
+    /// The user's document, if `document` has slides that a view has made of it. Links and files get this one,
+    /// so that they make those slides again.
+    #[prop_or_default]
+    pub own: Option<Document>,
     /// One for each step, if a view has computed them.
     #[prop_or_default]
     pub pictures: Option<Same<Vec<Picture>>>,

@@ -70,12 +70,10 @@ fn moved(steps: &mut Vec<Step>, from: usize, to: usize) -> usize {
     to
 }
 
-/// Only a title with placeholders needs its runs.
 fn title(editor: &EditorProps, index: usize) -> String {
     let document = &editor.presenter.document;
     let written = document.walkthrough()[index].title.get(locale());
-    let compared = editor.compared.as_ref().filter(|_| written.contains('{'));
-    let shown = compared.and_then(|compared| compared.show(document, index).ok());
+    let shown = editor.compared.as_ref().and_then(|compared| compared.show(document, index).ok());
     shown.map_or_else(|| visible(written).into_owned(), |shown| shown.title(locale()))
 }
 

@@ -1,7 +1,10 @@
 //! The runs that a walkthrough's steps compare. They are simulated once, when it opens.
 
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+
 use orrery_model::base::messages::Message;
-use orrery_pictures::walkthrough::ShownStep;
+use orrery_pictures::walkthrough::{ShownStep, compared_runs};
 use orrery_review::Picture;
 use orrery_scenario::walkthrough::Comparison;
 use orrery_session::Session;
@@ -13,7 +16,11 @@ use crate::views::background::use_background;
 use crate::views::cluster::complete;
 use crate::widgets::same::Same;
 
-type Runs = Vec<(Comparison, Result<Session, Message>)>;
+struct Runs {
+    all: Vec<(Comparison, Result<Session, Message>)>,
+    /// Each step as it was last shown, because its words can take long to make.
+    shown: RefCell<BTreeMap<usize, ShownStep>>,
+}
 
 /// The finished runs or why there are none, and the picture of each step if a view has computed those.
 #[derive(Clone, PartialEq)]
@@ -22,12 +29,19 @@ pub struct Compared(Result<Same<Runs>, String>, Option<Same<Vec<Picture>>>);
 impl Compared {
     pub fn show(&self, document: &Document, index: usize) -> Result<ShownStep, String> {
         let runs = self.0.clone()?;
+        let (step, known) =
+            (&document.walkthrough()[index], runs.shown.borrow().get(&index).cloned());
         let mut find = |other: &Comparison| {
-            let known = runs.iter().find(|(own, _)| own == other);
+            let known = runs.all.iter().find(|(own, _)| own == other);
             known.expect("each comparison is an input of the runs").1.clone()
         };
-        let shown = ShownStep::new(document, index, &document.walkthrough()[index], &mut find)
-            .map_err(|problem| tell(&problem))?;
+        let shown = match known {
+            Some(known) if known.step == *step => known,
+            _ => ShownStep::new(document, index, step, &mut find)
+                .map_err(|problem| tell(&problem))?
+                .sharing(known.as_slice()),
+        };
+        runs.shown.borrow_mut().insert(index, shown.clone());
         let picture = self.1.as_ref().and_then(|all| all.get(index)).cloned();
         Ok(picture.into_iter().fold(shown, ShownStep::with_picture))
     }
@@ -56,12 +70,7 @@ impl PartialEq for Inputs {
 /// `None` while the document or the runs are being simulated.
 #[hook]
 pub fn use_compared(document: &Document, pictures: Option<Same<Vec<Picture>>>) -> Option<Compared> {
-    let mut wanted = Vec::new();
-    for other in document.walkthrough().iter().flat_map(|step| &step.compare) {
-        if !document.is_opening() && !wanted.contains(other) {
-            wanted.push(other.clone());
-        }
-    }
+    let wanted = if document.is_opening() { Vec::new() } else { compared_runs(document) };
     let (runs, is_pending) = use_background(
         Inputs(document.clone(), wanted),
         async |Inputs(document, wanted): &Inputs, task| {
@@ -75,7 +84,7 @@ pub fn use_compared(document: &Document, pictures: Option<Same<Vec<Picture>>>) -
                     },
                 ));
             }
-            Ok(runs)
+            Ok(Runs { all: runs, shown: RefCell::default() })
         },
     );
     runs.filter(|_| !is_pending && !document.is_opening()).map(|runs| Compared(runs, pictures))

@@ -131,6 +131,10 @@ pub fn use_search(
     if is_shown && search.borrow().bounds.is_none() {
         search.replace(Search::start(bounds, chosen));
     }
+    // Results under other bounds are no answer for these.
+    if search.borrow().bounds.is_some_and(|own| own != bounds) {
+        search.replace(Search { bounds: Some(bounds), chosen, ..Search::default() });
+    }
     search.borrow_mut().choose(chosen);
     let update = handle.clone();
     use_effect(move || {

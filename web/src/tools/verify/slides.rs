@@ -37,7 +37,7 @@ pub fn PresentGuarantees(props: &GuaranteesProps) -> Html {
         Some((document, Same::new(pictures)))
     });
     if let Some((document, pictures)) = Option::clone(&slides) {
-        return html! { <Presenter {document} pictures={Some(pictures)} route={props.route.clone()} on_navigate={&props.on_navigate} on_open={&props.on_open} /> };
+        return html! { <Presenter {document} own={props.document.clone()} pictures={Some(pictures)} route={props.route.clone()} on_navigate={&props.on_navigate} on_open={&props.on_open} /> };
     }
     html! {
         <div class="page">

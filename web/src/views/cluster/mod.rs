@@ -17,7 +17,7 @@ mod story;
 mod toolbar;
 pub mod version;
 
-use orrery_session::Contrast;
+use orrery_session::Account;
 use yew::prelude::*;
 
 use self::drawer::Drawer;
@@ -121,7 +121,7 @@ fn StoryAndStage(props: &ClusterViewProps) -> Html {
             on_setting.emit(Setting::Shown(None));
             on_change.emit(change);
         });
-    let (contrast, on_contrast) = use_value(None::<Same<Contrast>>);
+    let (contrast, on_contrast) = use_value(None::<Same<Account>>);
     let contrast = (*contrast).clone().filter(|_| options.comparison.is_some());
     // Only a faulty variant has an example.
     let variant = document.rules().changes().next();

@@ -33,6 +33,9 @@ cost-uncommitted = { $count ->
    *[other] Last of { $count } starts without a committed offset
 }
 cost-groups-with-lost-offsets = Groups that lost offsets
+cost-dropped-offsets = Groups without a transaction's offsets
+cost-wrong-offsets = Groups that got wrong offsets
+cost-no-broker = Time with every broker down
 cost-unconsumed-partitions = Partitions unconsumed at the end
 cost-lag = Lag
 cost-arrived = Records that arrived
@@ -47,7 +50,6 @@ cost-dropped-groups = Groups dropped by their own coordinator
 cost-listed-stale-groups = Stale groups listed
 cost-waiting-consumers = Consumers waiting to join
 cost-interrupted = Partition-seconds not processed
-cost-repeated-per-move = Records repeated per move
 cost-not-ended = not ended
 cost-can-skip = 0 in this run
 cost-range = { $low } to { $high }

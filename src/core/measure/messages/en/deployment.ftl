@@ -1,7 +1,6 @@
 deployment-title = Rolling deployment, { $protocol } protocol
+deployment-subject = Rolling deployment
 deployment-invalid = The deployment cannot be simulated: { $reason }
-deployment-if-varying = if batches vary by { $percent } %
-deployment-if-equal = if all batches take the same time
 deployment-session-timeout = Under the cooperative protocol, the group of { $membership } members does not recover: a consumer sends no heartbeats from its JoinGroup until its next poll, which comes after its session has expired. Poll more often, or raise session.timeout.ms.
 deployment-fatal = Under the { $protocol } protocol, { $membership } members stop with { $error }. { $error ->
     [UNRELEASED_INSTANCE_ID] A killed static member keeps its instance id until its session expires. Close consumers, or restart them after the session timeout.
@@ -54,24 +53,6 @@ deployment-listeners = The rebalance listener takes { $assign } ms for each adde
 
 ## The answer
 
-deployment-answer = The average partition pauses { $most } in total under { $worst }, and { $least } under { $best }
-deployment-answer-stateless = With no state to load, the average partition pauses { $most } in total under { $worst }, { $least } under { $best }
-deployment-answer-depends = The average partition pauses least under { $best } ({ $least }) { $assumed }, and under { $other } { $otherwise }
-deployment-answer-shared = No protocol is clearly best: the average partition pauses { $most } under { $worst }, { $least } under { $best }
-deployment-answer-equal = No protocol is clearly best: the average partition pauses { $least }
-deployment-answer-close = No protocol is clearly best: the average partition pauses { $least } to { $most }
-deployment-answer-fails = The group does not recover under { $worst }; under { $best }, the average partition pauses { $least }
-deployment-answer-none = The group does not recover under any protocol
-deployment-run = { $membership ->
-    [static] static{" "}
-   *[dynamic] {""}
-}{ $protocol ->
-    [consumer] KIP-848
-   *[other] { $protocol }
-}
-deployment-membership = { $membership } membership
-deployment-either = { $one } or { $other }
-deployment-between = { $least } to { $most }
 deployment-seconds = { $seconds } s
 deployment-why-eager = Every eager rebalance stops all partitions, also those that keep their consumer.
 deployment-why-eager-waits = An eager rebalance stops all partitions, and then waits until the stopped member's session expires.
@@ -79,11 +60,7 @@ deployment-why-cooperative = The cooperative protocol revokes a partition in one
 deployment-why-cooperative-waits = A cooperative rebalance moves no partition until the session of every stopped member has expired.
 deployment-why-consumer = Under KIP-848, a free partition waits for the next heartbeat of its new owner.
 deployment-why-static = A static member does not leave, so its partitions wait until it returns or its session expires.
-deployment-why-in-step = An eager rebalance waits for the member that polls last, and only members with equal batches poll in step.
 deployment-why-close = The timing of heartbeats and polls changes the result as much as the protocol does.
-deployment-otherwise = The ranking holds { $assumed }; partitions pause least under { $other } { $otherwise }.
-deployment-turn-above = If a consumer needs about { $ms } ms or more to take over a partition, { $winner } beats { $loser }.
-deployment-turn-below = If a consumer needs less than about { $ms } ms to take over a partition, { $winner } beats { $loser }.
 deployment-mean-pause = Total pause of the average partition
 deployment-spread = Their range over all runs
 deployment-revoked = Partitions revoked by running consumers

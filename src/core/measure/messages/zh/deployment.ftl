@@ -1,7 +1,6 @@
 deployment-title = 滚动发布，{ $protocol } 协议
+deployment-subject = 滚动部署
 deployment-invalid = 无法模拟此次发布：{ $reason }
-deployment-if-varying = 批次耗时上下浮动 { $percent }% 时
-deployment-if-equal = 所有批次耗时相同时
 deployment-session-timeout = 在 cooperative 协议下，{ $membership ->
     [static] 静态
    *[dynamic] 动态
@@ -55,27 +54,6 @@ deployment-listeners = 重平衡监听器对每个新增分区耗时 { $assign }
 
 ## The answer
 
-deployment-answer = 平均每个分区在 { $worst } 下累计停顿 { $most }，在 { $best } 下为 { $least }
-deployment-answer-stateless = 无需加载状态时，平均每个分区在 { $worst } 下累计停顿 { $most }，在 { $best } 下为 { $least }
-deployment-answer-depends = { $assumed }，平均每个分区在 { $best } 下停顿最短（{ $least }）；{ $otherwise }则是 { $other }
-deployment-answer-shared = 没有明显最优的协议：平均每个分区在 { $best } 下停顿 { $least }，在 { $worst } 下为 { $most }
-deployment-answer-equal = 没有明显最优的协议：平均每个分区停顿 { $least }
-deployment-answer-close = 没有明显最优的协议：平均每个分区停顿 { $least } 至 { $most }
-deployment-answer-fails = 消费者组在 { $worst } 下无法恢复；在 { $best } 下平均每个分区停顿 { $least }
-deployment-answer-none = 消费者组在任何协议下都未能恢复
-deployment-run = { $protocol ->
-    [consumer] KIP-848
-   *[other] { $protocol }
-}{ $membership ->
-    [static] （静态成员）
-   *[dynamic] {""}
-}
-deployment-membership = { $membership ->
-    [static] 静态成员
-   *[dynamic] 动态成员
-}
-deployment-either = { $one } 或 { $other }
-deployment-between = { $least } 至 { $most }
 deployment-seconds = { $seconds } 秒
 deployment-why-eager = 每次 eager 重平衡都会停止所有分区，包括不更换消费者的分区。
 deployment-why-eager-waits = eager 重平衡先停止所有分区，再等待已停止成员的会话过期。
@@ -83,11 +61,7 @@ deployment-why-cooperative = cooperative 协议在一次重平衡中撤销分区
 deployment-why-cooperative-waits = 所有已停止成员的会话过期之前，cooperative 重平衡不会迁移任何分区。
 deployment-why-consumer = 在 KIP-848 下，空闲的分区要等待其新所有者的下一次心跳。
 deployment-why-static = 静态成员不会离开组，因此其分区要等到它返回或会话过期。
-deployment-why-in-step = eager 重平衡要等待最后 poll 的成员，而只有批次耗时相同的成员才会同步 poll。
 deployment-why-close = 心跳和 poll 的时机对结果的影响与协议本身相当。
-deployment-otherwise = 该排名在{ $assumed }成立；{ $otherwise }，分区在 { $other } 下停顿最短。
-deployment-turn-above = 如果消费者接管一个分区的耗时超过约 { $ms } ms，{ $winner } 优于 { $loser }。
-deployment-turn-below = 如果消费者接管一个分区的耗时少于约 { $ms } ms，{ $winner } 优于 { $loser }。
 deployment-mean-pause = 平均每个分区的累计停顿
 deployment-spread = 其在各次运行中的范围
 deployment-revoked = 运行中的消费者撤销的分区

@@ -1,5 +1,7 @@
 //! Changes of the owned partitions, under either protocol.
 
+use crate::client::ErrorResponse;
+use crate::protocol::api::ApiKey;
 use borsh::{BorshDeserialize, BorshSerialize};
 
 use super::events::{EventContext, event_partitions};
@@ -47,6 +49,13 @@ impl Consumer {
         self.pause.is_none() && self.listener.is_none()
     }
 
+    /// Returns the error of its last OffsetFetch, if it has no position and so reads nothing.
+    pub fn refused_fetch(&self) -> Option<&ErrorResponse> {
+        let last = self.last_error_response.as_ref()?;
+        (last.request == ApiKey::OffsetFetch.as_str() && self.held.cursors().next().is_none())
+            .then_some(last)
+    }
+
     pub(in crate::client) fn owner_state(&self, is_cut_off: bool) -> OwnerState {
         OwnerState {
             status: self.owner_status(is_cut_off),
@@ -64,7 +73,9 @@ impl Consumer {
         let commits_early = !self.is_classic() && self.settings.auto_commit_interval_ms.is_some();
         let batch_ms = self.batches.longest(interval(self.settings.poll_ms));
         OwnerStatus {
-            is_processing: self.is_processing() && self.held.is_fetching(),
+            is_processing: self.is_processing()
+                && self.held.is_fetching()
+                && self.refused_fetch().is_none(),
             can_commit: is_member && self.coordinator.is_some() && !is_cut_off,
             is_rejoining: self.is_prepared,
             revokes_cleanly: self.close.is_some() || is_member,

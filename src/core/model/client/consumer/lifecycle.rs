@@ -7,11 +7,18 @@ use crate::client::rules;
 use crate::protocol::event::EventKind;
 
 impl Consumer {
+    /// Whether its settings have kept it from starting.
+    #[must_use]
+    pub fn is_misconfigured(&self) -> bool {
+        self.settings.group_protocol == super::GroupProtocol::Classic
+            && self.settings.heartbeat_interval_ms >= self.settings.session_timeout_ms
+    }
+
     /// Terminates a consumer whose settings make Java's constructor throw.
     pub(super) fn check_settings(&mut self, now: Millis) {
         let (value, session_timeout_ms) =
             (self.settings.heartbeat_interval_ms, self.settings.session_timeout_ms);
-        if value >= session_timeout_ms {
+        if self.is_misconfigured() {
             let context = EventContext::new(now, Trigger::Command, rules::INVALID_SETTINGS);
             let setting = "heartbeat.interval.ms";
             self.emit(

@@ -158,7 +158,7 @@ pub fn parse_key(key: &str) -> Option<(&str, i32)> {
 }
 
 /// Formats a `topic/partition` key.
-pub(crate) fn key_of(topic: &str, partition: i32) -> String {
+pub fn key_of(topic: &str, partition: i32) -> String {
     [topic, "/", itoa::Buffer::new().format(partition)].concat()
 }
 

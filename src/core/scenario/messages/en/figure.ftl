@@ -11,7 +11,7 @@ figure-protocol = { $protocol ->
 figure-real-rules = kaas' rules
 figure-static-members = Static members
 figure-dynamic-members = Dynamic members
-figure-consumer-protocol = KIP-848, with the broker's timeouts
+figure-consumer-protocol = KIP-848 (broker's timeouts)
 
 ## Walkthroughs
 

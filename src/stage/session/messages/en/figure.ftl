@@ -222,75 +222,18 @@ offsets-file-lost = { $group }.json: { $count ->
 
 ## The ranking of variations
 
-ranking-headline = { $result ->
-    [best] { $best } interrupts { $group } least
-    [none] { $group } recovers in none of the runs
-    [level] The choice makes no difference to { $group } here
-   *[tie] No choice is clearly best for { $group }
-}
-ranking-instead = { $winner }: { $least } partition-seconds instead of { $more } with { $next }
-ranking-depends = { $equal } interrupts { $group } least if its members poll in step, and { $varying } if their batches vary
 ranking-other-batches = { $percent ->
     [0] The same with equal batches
    *[other] The same if batches vary by { $percent } % (around 1 s, unless set)
 }
-ranking-why-batches = A rebalance waits for the member that polls last.
 ranking-why-eager = Eager revokes every partition but reassigns them in one round; the others revoke fewer, which wait for another heartbeat.
 ranking-why-incremental = It revokes only the partitions that change their owner.
-ranking-why-worst = { $worst } interrupts it most. The other ranges overlap, so the timing of heartbeats decides between them.
-ranking-why-tie = The ranges overlap, so the timing of heartbeats decides.
-ranking-assumption = The figures assume { $ms } ms to take over a partition.
-ranking-turn = { $above } is usually better than { $below } if a consumer needs about { $ms } ms or more to take over a partition.
-ranking-no-turn = From 0 to { $ms } ms to take over a partition, the lowest median stays with one choice.
+ranking-why-tie = The timing of heartbeats decides between the better choices.
 ranking-method = Each range covers { $runs } runs, in which the actions fall at different times between two heartbeats.
-ranking-unrecovered = does not recover
 ranking-no-kip848 = kaas has no KIP-848 run, because it does not serve ConsumerGroupHeartbeat; Apache Kafka has one.
-contrast-instead = { $own } instead of { $other }
-contrast-number = { $count ->
-    [0] none
-   *[other] { $count }
-}
-contrast-by-chance = The rules place groups differently, so with few groups these numbers are chance. Change the design compares thousands.
-contrast-none = no difference so far
-contrast-unclear = no difference beyond the timing of heartbeats and commits
-contrast-cost = { $name } · { $cost }
-contrast-unknown = some costs are unknown, and the others are equal
-contrast-moved = { $count ->
-    [one] 1 group moves
-   *[other] { $count } groups move
-}
-contrast-moves = { $count ->
-    [one] 1 move
-   *[other] { $count } moves
-} in the whole run
-contrast-busiest = { $count ->
-    [one] 1 group
-   *[other] { $count } groups
-} on the busiest broker
-contrast-peak = at most { $count ->
-    [one] 1 group
-   *[other] { $count } groups
-} on one broker
-contrast-stale = { $count ->
-    [one] 1 stale group
-   *[other] { $count } stale groups
-}
-contrast-dropped = { $count ->
-    [one] 1 group dropped by its
-   *[other] { $count } groups dropped by their
-} own coordinator
-contrast-listed = { $count ->
-    [one] 1 stale group
-   *[other] { $count } stale groups
-} listed
-contrast-not-joined = { $count ->
-    [one] 1 consumer
-   *[other] { $count } consumers
-} waiting to join
-contrast-at-risk = { $count ->
-    [one] 1 group
-   *[other] { $count } groups
-} can lose offsets
+contrast-by-chance = These counts are for this cluster's groups, and other group ids give others. Change the design also compares thousands.
+contrast-name = “{ $name }”
+contrast-design = This design
 contrast-why = { $variant ->
     [offsetsLoad-if-uncached] A broker that has no offsets of a group reads its file before a commit, and otherwise trusts its cache.
     [offsetsLoad-after-move] A broker forgets the offsets of a group that moves away, and reads its file before the next commit.
@@ -405,8 +348,6 @@ restart-peak = Peak: { $count ->
 
 ## Answers: composition
 
-outcome-title = { $action }: { $effect }
-outcome-pair = { $first } and { $second }
 outcome-and-others = { $name } and { $count } other consumers
 outcome-more-actions = { $first }, then { $count } more actions
 outcome-broker-count = { $count } brokers
@@ -465,10 +406,6 @@ outcome-automatic = Recompute, read and sweep are automatic again
 outcome-moved = { $total ->
      [one] { $count } group moved to { $brokers }
     *[other] { $count } of { $total } groups moved to { $brokers }
-    }
-outcome-unavailable = { $count ->
-     [one] { $count } group of { $total } cannot commit
-    *[other] { $count } of { $total } groups cannot commit
     }
 outcome-moved-count = { $total ->
      [one] { $count } group moved
@@ -604,23 +541,10 @@ outcome-offsets-kafka = Members and offsets are replicated in __consumer_offsets
 
 ## Answers: the first difference
 
-outcome-first-difference = First difference: { $text }
-outcome-next-difference = Then { $text }
-outcome-no-difference = No difference in when groups move, rebalance or consume.
-outcome-only-in = { $event } in { $system }, but not in { $other }.
-outcome-times = { $event } after { $kaas } s in kaas and after { $kafka } s in Apache Kafka.
-outcome-milestone-moved = groups move
-outcome-milestone-rebalance = consumers rebalance
-outcome-milestone-removed = the coordinator removes a member
-outcome-milestone-reading = consumers have their partitions
-outcome-milestone-error = a request fails with { $error }
 
 ## Answers: the parts of a conclusion
 
-outcome-clauses = { $first }; { $second }
-outcome-group-count = { $count } groups
 outcome-topic-count = { $count } topics
-outcome-consumer-count = { $count } consumers
 outcome-requests = { $count ->
     [0] The scenario changes nothing
     [one] Sent 1 request
@@ -635,7 +559,7 @@ outcome-steps-failed = { $count ->
    *[other] { $count } steps
 } did not give the expected result
 design-unchanged = { $rule }={ $value } has no effect, because that is what kaas does.
-design-other-timers = Other timers
+design-other-timers = Your choice of timers
 design-interval = { $timer ->
     [statusMs] Status report
     [aliveCheckMs] Liveness check
@@ -654,52 +578,29 @@ outcome-moves = { $count ->
 
 ## Answers: effects on consumers
 
-outcome-offsets-lost = { $groups } lost committed offsets
-outcome-records-skipped = { $groups } skipped { $count ->
-    [one] 1 record
-   *[other] { $count } records
-}
-outcome-records-repeated = { $count ->
-    [one] 1 record was
-   *[other] { $count } records were
-} processed twice
-outcome-stopped = { $count ->
-    [one] 1 consumer
-   *[other] { $count } consumers
-} stopped with an error
-outcome-still-paused = { $count ->
-    [one] 1 partition still has
-   *[other] { $count } partitions still have
-} no polling consumer
-outcome-paused = { $count ->
-    [one] 1 partition
-   *[other] { $count } partitions
-} had { $owner ->
-    [stalled] no polling consumer
-   *[none] no consumer
-} for { $spread ->
-    [varied] up to { $time }
-    [recurring] up to { $time } at a time
-   *[equal] { $time }
-}
-outcome-not-paused = no partition lost its consumer
 outcome-cut-off = { $count ->
     [one] 1 consumer was removed from its group
    *[other] { $count } consumers were removed from their groups
 }
 outcome-all-down = every broker was down
-outcome-no-broker = { outcome-all-down } for { $time }
 outcome-scope-run = { $groups }, whole run
 outcome-scope-since = { $groups } since the action
 outcome-scope-rate = { $scope }, at { $rate } records/s per partition
 outcome-all-groups = All groups
 outcome-costs = Costs
-outcome-group-moved = { $name } moved to { $broker }, and { $effect }
-outcome-in-group = in { $name }, { $effect }
+outcome-group-moved = { $name } moved to { $broker }
+outcome-for-group = { $action }, for { $name }
 
 ## Answers: their causes
 
 outcome-why-lost = A commit reached a coordinator that had not loaded the latest offsets, and replaced their file.
+outcome-why-dropped = EndTxn succeeded, but the broker that staged the offsets did not store them. The group will process the transaction's records again.
+outcome-why-misread = The coordinator answered from its cache, which differed from the offsets file.
+outcome-why-unstarted = heartbeat.interval.ms must be below session.timeout.ms, or the consumer throws at its start.
+outcome-why-no-position = OffsetFetch fails with { $error }, so the consumers of { $name } do not know where to start.{ $file ->
+    [invalid] {" "}kaas cannot parse the group's offsets file.
+   *[valid] {""}
+}
 outcome-why-no-broker = Consumers can neither fetch nor commit while no broker runs.
 outcome-why-missed = A new partition has no committed offset, so with auto.offset.reset=latest its first owner starts at its end.
 outcome-read-from-start =
@@ -725,7 +626,7 @@ brief-pause = { $spread ->
     [recurring] at a time with
    *[varied] or less with
 } { $owner ->
-    [stalled] no polling consumer
+    [stalled] no reading consumer
    *[none] no consumer
 }, on { $count ->
     [one] 1 partition
@@ -853,7 +754,7 @@ outcome-switched-off = Nothing will move the groups of the stopped broker, becau
 } are off in this scenario.
 outcome-waited = Groups waited for their broker to return, because failover is off. { outcome-switch-on }
 outcome-refused = The broker refused the { $api } with { $error }.
-outcome-topic-missing = no partition lost its consumer, but a subscribed topic does not exist
+outcome-topic-missing = a subscribed topic does not exist
 outcome-missing-topics = { $count ->
     [one] The topic { $names } does not exist, so its
    *[other] The topics { $names } do not exist, so their
@@ -866,37 +767,21 @@ outcome-unapplied = { $system } could not apply { $count ->
     [one] 1 action
    *[other] { $count } actions
 }.
-outcome-truncated = The earliest changes of ownership were dropped to save memory, and are not counted.
-outcome-at-risk = Under KIP-848{ $system ->
-    [none] {""}
-   *[other] {" "}in { $system }
-}, an auto-commit can include the batch in progress, so a crash can also skip that batch: about { $count ->
+outcome-truncated = The run is too long to keep its whole history. Only the time without a consumer is counted for all of it.
+outcome-at-risk = Under KIP-848, an auto-commit can include the batch in progress, so a crash can also skip that batch: about { $count ->
     [one] 1 record
    *[other] { $count } records
 }, or more with lag.
 outcome-no-rates = Records are counted only in groups whose consumers all set recordsPerSecond and producedPerSecond.
 outcome-ended-early = the run ended before its last step
 outcome-not-compared = the run is too large to compare the systems
-outcome-not-replayed = The conclusion names no step, because the run is too large to replay or has a step that a scenario cannot have.
+outcome-not-replayed = The run is too large to replay, or has a step that a scenario cannot have. The conclusion therefore names no step, and may miss offsets that kaas dropped or misreported.
 outcome-too-large = The run is too large to list its phases. The figures cover its first { $time }.
 
 ## Answers: the comparison of the systems
 
-outcome-worse = { $system } is worse, with { $most } against { $least } { $harm ->
-    [lost] groups that lost offsets
-    [skipped] records skipped
-    [stopped] consumers stopped
-    [unavailable] groups that cannot commit
-    [left] partitions that still have no consumer
-    [unprocessed] partition-seconds not processed
-    [unconsumed] partition-seconds without a consumer
-    [repeated] records processed twice
-   *[outage] in which a group cannot commit
-}
-outcome-pauses-only-in = { $system } leaves partitions without a consumer for up to { $time }, and { $other } does not
-outcome-level = neither system is clearly worse
 outcome-skipped-in = not applied in { $system }
-outcome-no-failover-in = no failover runs in { $system }, so the systems cannot be compared
+outcome-no-failover-in = no failover runs in { $system }, so the runs cannot be compared
 outcome-why-kaas-worse = kaas keeps members only in memory, so each move is a rebalance; Kafka replicates group membership.
 outcome-why-spared = The systems place groups differently, and no coordinator was affected in { $system }.
 outcome-why-outage = { $system ->
@@ -904,7 +789,6 @@ outcome-why-outage = { $system ->
    *[kaas] kaas moves a group only once the controller has rewritten assignment.json and the brokers have polled it.
 }
 outcome-not-committed = In { $system }, consumers had not committed yet when the action began, so skipped and repeated records do not count.
-outcome-repeats-vary = How many records are repeated depends on the time since the last commit, not on the system.
 outcome-only-coordination = Only coordination is counted, not the leaders of data partitions.
 outcome-leaders-omitted = Records also wait while their partitions get new leaders and brokers start. That is not simulated, so real pauses are longer.
 outcome-no-fetches = Fetches are not simulated, so the time in which a cut-off consumer gets no records is not counted.
@@ -912,8 +796,6 @@ outcome-no-consumers = No consumers are simulated, so only coordinators are comp
 
 ## Answers: slides
 
-outcome-stayed = With { $count } brokers, every group stays where it is
-outcome-stayed-text = The hash has a new divisor, but a pin in assignment.json overrides it. Pinned groups: { $count } of { $total }.
 
 ## The list of what happened
 

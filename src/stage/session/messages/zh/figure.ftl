@@ -201,45 +201,18 @@ offsets-file-lost = { $group }.json：未经加载就被覆盖，丢失 { $count
 
 ## The ranking of variations
 
-ranking-headline = { $result ->
-    [best] { $best } 对 { $group } 的中断最少
-    [none] { $group } 在所有运行中都没有恢复
-    [level] 此处各选择对 { $group } 没有差别
-   *[tie] 对 { $group } 而言没有明显最好的选择
-}
-ranking-instead = { $winner }：{ $least } 分区·秒，而 { $next } 为 { $more }
-ranking-depends = 成员同步 poll 时，{ $equal } 对 { $group } 的中断最少；批次耗时不一时则是 { $varying }
 ranking-other-batches = { $percent ->
     [0] 批次耗时相同时
    *[other] 批次耗时浮动 { $percent }% 时（未设置则约 1 秒）
 }
-ranking-why-batches = 重平衡要等待最后 poll 的成员。
 ranking-why-eager = Eager 撤销所有分区，但一轮即可重新分配；其他协议撤销的分区较少，但这些分区要再等一次心跳。
 ranking-why-incremental = 它只撤销需要更换所有者的分区。
-ranking-why-worst = { $worst } 造成的中断最多。其余范围相互重叠，它们之间的结果取决于心跳的时机。
-ranking-why-tie = 各范围相互重叠，结果取决于心跳的时机。
-ranking-assumption = 这些数字假设接管一个分区需要 { $ms } 毫秒。
-ranking-turn = 如果消费者接管一个分区约需 { $ms } 毫秒或更久，{ $above } 通常优于 { $below }。
-ranking-no-turn = 接管一个分区的时间在 0 至 { $ms } 毫秒之间时，中位数最低的选择不变。
+ranking-why-tie = 较好的几个选择之间的差别取决于心跳的时机。
 ranking-method = 每个范围来自 { $runs } 次运行，各次的操作落在两次心跳之间的不同时刻。
-ranking-unrecovered = 未恢复
 ranking-no-kip848 = kaas 不处理 ConsumerGroupHeartbeat，因此没有 KIP-848 的运行；Apache Kafka 有。
-contrast-instead = { $own }，而不是 { $other }
-contrast-number = { $count }
-contrast-by-chance = 两套规则放置组的方式不同，所以组很少时这些数字是偶然的。“修改设计”会比较数千个组。
-contrast-none = 目前没有差别
-contrast-unclear = 除心跳和提交的时机外没有差别
-contrast-cost = { $name } · { $cost }
-contrast-unknown = 部分代价未知，其余相同
-contrast-moved = 迁移的组数为 { $count }
-contrast-moves = 整个运行的迁移次数为 { $count }
-contrast-busiest = 最忙的 broker 上的组数为 { $count }
-contrast-peak = 单个 broker 上最多的组数为 { $count }
-contrast-stale = 残留组数为 { $count }
-contrast-dropped = 被自己的协调器丢弃的组数为 { $count }
-contrast-listed = 被列出的残留组数为 { $count }
-contrast-not-joined = 等待加入的消费者数为 { $count }
-contrast-at-risk = { $count } 个组可能丢失 Offset
+contrast-by-chance = 这些数字只针对本集群的组，换一批组 ID 会得到不同的结果。“更改设计”还会比较数千个组。
+contrast-name = “{ $name }”
+contrast-design = 此设计
 contrast-why = { $variant ->
     [offsetsLoad-if-uncached] broker 没有某个组的 Offset 时，会在提交前读取其文件，否则信任缓存。
     [offsetsLoad-after-move] 组迁走时 broker 会丢弃其 Offset，并在下一次提交前读取文件。
@@ -342,8 +315,6 @@ restart-peak = 峰值：{ $broker } 上 { $count } 个组。
 
 ## Answers: composition
 
-outcome-title = { $action }：{ $effect }
-outcome-pair = { $first } 和 { $second }
 outcome-and-others = { $name } 和另外 { $count } 个消费者
 outcome-more-actions = { $first }，随后还有 { $count } 个操作
 outcome-broker-count = { $count } 个 broker
@@ -385,7 +356,6 @@ outcome-automatic = 重新计算、读取和清理已恢复自动
 ## Answers: moves
 
 outcome-moved = { $total } 个组中有 { $count } 个迁移到 { $brokers }
-outcome-unavailable = { $total } 个组中有 { $count } 个无法提交
 outcome-moved-count = { $total } 个组中有 { $count } 个迁移
 outcome-not-moved = 没有组迁移
 outcome-not-moved-yet = 尚无组迁移
@@ -467,23 +437,10 @@ outcome-offsets-kafka = 成员和 Offset 在 __consumer_offsets 中有副本。
 
 ## Answers: the first difference
 
-outcome-first-difference = 首个差异：{ $text }
-outcome-next-difference = 随后，{ $text }
-outcome-no-difference = 两个系统中，组迁移、重平衡和消费的时间没有差异。
-outcome-only-in = { $system } 中{ $event }，{ $other } 中则没有。
-outcome-times = { $event }的时间：kaas 为 { $kaas } 秒后，Apache Kafka 为 { $kafka } 秒后。
-outcome-milestone-moved = 消费者组发生迁移
-outcome-milestone-rebalance = 消费者发生重平衡
-outcome-milestone-removed = 协调器移除成员
-outcome-milestone-reading = 消费者得到分区
-outcome-milestone-error = 请求返回 { $error } 错误
 
 ## Answers: the parts of a conclusion
 
-outcome-clauses = { $first }；{ $second }
-outcome-group-count = { $count } 个组
 outcome-topic-count = { $count } 个主题
-outcome-consumer-count = { $count } 个消费者
 outcome-requests = { $count ->
     [0] 该场景没有任何改动
    *[other] 已发送 { $count } 个请求
@@ -504,34 +461,26 @@ outcome-moves = 协调器迁移 { $count } 次
 
 ## Answers: effects on consumers
 
-outcome-offsets-lost = { $groups } 丢失了已提交的 Offset
-outcome-records-skipped = { $groups } 跳过了 { $count } 条记录
-outcome-records-repeated = { $count } 条记录被重复处理
-outcome-stopped = { $count } 个消费者因错误而停止
-outcome-still-paused = { $count } 个分区仍没有正在 poll 的消费者
-outcome-paused = { $count } 个分区{ $spread ->
-    [varied] 最长有 { $time }
-    [recurring] 每次最长有 { $time }
-   *[equal] 有 { $time }
-}{ $owner ->
-    [stalled] 没有正在轮询的消费者
-   *[none] 没有消费者
-}
-outcome-not-paused = 没有分区失去消费者
 outcome-cut-off = { $count } 个消费者被移出其组
 outcome-all-down = 所有 broker 都曾停止
-outcome-no-broker = { outcome-all-down }，持续 { $time }
 outcome-scope-run = { $groups }，整次运行
 outcome-scope-since = { $groups }，自该操作起
 outcome-scope-rate = { $scope }，每个分区每秒 { $rate } 条记录
 outcome-all-groups = 所有组
 outcome-costs = 代价
-outcome-group-moved = { $name } 迁到 { $broker }，{ $effect }
-outcome-in-group = 在 { $name } 中，{ $effect }
+outcome-group-moved = { $name } 迁到 { $broker }
+outcome-for-group = { $action }（对 { $name } 而言）
 
 ## Answers: their causes
 
 outcome-why-lost = 协调器尚未加载最新的 Offset 就收到了提交，Offset 文件因此被覆盖。
+outcome-why-dropped = EndTxn 成功了，但暂存这些 Offset 的 broker 没有保存它们。该组会再次处理该事务的记录。
+outcome-why-misread = 协调器用自己的缓存作答，而缓存与 Offset 文件不一致。
+outcome-why-unstarted = heartbeat.interval.ms 必须小于 session.timeout.ms，否则消费者启动时会抛出异常。
+outcome-why-no-position = OffsetFetch 以 { $error } 失败，因此 { $name } 的消费者不知道从何处开始。{ $file ->
+    [invalid] kaas 无法解析该组的 Offset 文件。
+   *[valid] {""}
+}
 outcome-why-no-broker = 没有 broker 运行时，消费者既不能拉取也不能提交。
 outcome-why-missed = 新分区没有已提交的 Offset，因此在 auto.offset.reset=latest 下，它的第一个所有者从末尾开始读取。
 outcome-read-from-start =
@@ -553,7 +502,7 @@ brief-skipped = 条记录被跳过
 brief-repeated = 条记录被重复处理
 brief-outage = 期间有组无法提交
 brief-pause = 期间 { $count } 个分区{ $owner ->
-    [stalled] 没有正在 poll 的消费者
+    [stalled] 未被读取
    *[none] 没有消费者
 }{ $spread ->
     [equal] {""}
@@ -657,39 +606,23 @@ outcome-switched-off = 该场景关闭了{ $off ->
 }，因此已停止的 broker 上的组永远不会迁移。
 outcome-waited = 故障切换已关闭，因此这些组一直等到其 broker 恢复。{ outcome-switch-on }
 outcome-refused = broker 以 { $error } 拒绝了 { $api }。
-outcome-topic-missing = 没有分区失去消费者，但订阅的主题不存在
+outcome-topic-missing = 订阅的主题不存在
 outcome-missing-topics = 主题 { $names } 不存在，因此订阅者在那里没有可读取或可丢失的记录。
 outcome-switch-on = 要模拟故障切换，请在开始时设置 "failover": "auto"，并去掉 "clock" 和 "elections"。
 
 ## Answers: what a run leaves out
 
 outcome-unapplied = { $system } 有 { $count } 个操作无法执行。
-outcome-truncated = 为节省内存，最早的所有权变更已被丢弃，未计入统计。
-outcome-at-risk = 在 { $system ->
-    [none] KIP-848
-   *[other] { $system } 的 KIP-848
-} 下，自动提交可能包含正在处理的批次，因此崩溃还可能跳过该批次：约 { $count } 条记录，有积压时更多。
+outcome-truncated = 该运行过长，无法保留全部历史。只有没有消费者的时间是完整统计的。
+outcome-at-risk = 在 KIP-848 下，自动提交可能包含正在处理的批次，因此崩溃还可能跳过该批次：约 { $count } 条记录，有积压时更多。
 outcome-no-rates = 只有所有消费者都设置了 recordsPerSecond 和 producedPerSecond 的组才会统计记录数。
 outcome-ended-early = 运行在最后一个步骤之前结束
 outcome-not-compared = 该运行过大，无法比较两个系统
-outcome-not-replayed = 结论未指明具体步骤，因为该运行过大而无法重放，或含有场景文件不支持的步骤。
+outcome-not-replayed = 该运行过大而无法重放，或含有场景文件不支持的步骤。因此结论未指明具体步骤，也可能遗漏被 kaas 丢弃或错报的位移。
 outcome-too-large = 该运行过大，无法列出各阶段。数字涵盖最初的 { $time }。
 
 ## Answers: the comparison of the systems
 
-outcome-worse = { $system } 更差，{ $harm ->
-    [lost] 丢失 Offset 的组数
-    [skipped] 被跳过的记录数
-    [stopped] 停止的消费者数
-    [unavailable] 没有协调器的组数
-    [left] 仍未被消费的分区数
-    [unprocessed] 未被处理的分区·秒
-    [unconsumed] 没有消费者的分区·秒
-    [repeated] 重复处理的记录数
-   *[outage] 没有协调器的时间
-}为 { $most } 对 { $least }
-outcome-pauses-only-in = { $system } 使分区最长有 { $time }没有消费者，{ $other } 则不会
-outcome-level = 两个系统没有明显差别
 outcome-skipped-in = 未在 { $system } 中执行
 outcome-no-failover-in = { $system } 中没有发生故障切换，无法比较
 outcome-why-kaas-worse = kaas 只在内存中保存成员信息，每次迁移都要重平衡；Kafka 则通过副本同步成员信息。
@@ -699,7 +632,6 @@ outcome-why-outage = { $system ->
    *[kaas] kaas 要等控制器重写 assignment.json、各 broker 轮询到它之后才迁移组。
 }
 outcome-not-committed = 操作开始时，{ $system } 中的消费者尚未提交过，因此跳过和重复的记录不参与比较。
-outcome-repeats-vary = 重复处理多少条记录取决于距上次提交的时间，而不取决于系统。
 outcome-only-coordination = 仅统计组协调的影响，不含数据分区的 leader 切换。
 outcome-leaders-omitted = 分区更换 leader 和 broker 启动期间，记录同样要等待。这部分未被模拟，因此实际的暂停时间更长。
 outcome-no-fetches = 未模拟拉取请求，因此被隔离的消费者收不到记录的时间没有计入。
@@ -707,8 +639,6 @@ outcome-no-consumers = 没有模拟消费者，因此只比较协调器。
 
 ## Answers: slides
 
-outcome-stayed = 有 { $count } 个 broker 时，所有组都留在原处
-outcome-stayed-text = 哈希的除数变了，但 assignment.json 中的固定优先。已固定的组：{ $total } 个中的 { $count } 个。
 
 ## The list of what happened
 

@@ -180,24 +180,13 @@ slide-total = { $count ->
    *[other] In total, across all groups
 }
 slide-total-group = In total, for { $group }
-slide-no-action = no action
+slide-up-to = Up to “{ $action }”
+slide-again = { $title } (action { $count })
+slide-no-action = No costs, because there is no action
 slide-outdated = The run has changed since this caption was written.
-slide-run = { $action } ({ $run })
-slide-for-group = { $action }, for { $group }
-slide-after = { $title } (after “{ $action }”)
-slide-at-risk = Groups that can lose offsets
-slide-stale = Stale groups in memory
-slide-restart = Rolling restart
-slide-rebalance = The group rebalances to assign the partitions again
-slide-difference = Difference
 slide-example-moved = For example, { $group } is on { $broker } instead of { $other }.
 slide-example-stale = For example, { $other } still holds { $group }, which { $broker } coordinates. If the group returns, that outdated state is served again.
 slide-system = { $system }: { $title }
-slide-again = { $title } ({ $count ->
-    [2] second time
-    [3] third time
-   *[other] time { $count }
-})
 sequence-refused = refused
 shares-moved = moved in this step
 shares-sorted = brokers sorted by size

@@ -163,20 +163,13 @@ slide-total = { $count ->
    *[other] 所有消费者组总计
 }
 slide-total-group = { $group } 总计
-slide-no-action = 没有操作
+slide-up-to = 截至“{ $action }”
+slide-again = { $title }（第 { $count } 个操作）
+slide-no-action = 没有操作，因此没有代价
 slide-outdated = 写下这段说明之后，运行已经改变。
-slide-run = { $action }（{ $run }）
-slide-for-group = { $action }，对 { $group } 的影响
-slide-after = { $title }（“{ $action }”之后）
-slide-at-risk = 可能丢失 Offset 的组
-slide-stale = 内存中的残留组
-slide-restart = 滚动重启
-slide-rebalance = 消费者组进行重平衡，重新分配分区
-slide-difference = 差异
 slide-example-moved = 例如，{ $group } 位于 { $broker }，而不是 { $other }。
 slide-example-stale = 例如，{ $group } 已由 { $broker } 协调，却仍留在 { $other } 上。该组迁回时，过时的状态会被再次使用。
 slide-system = { $system }：{ $title }
-slide-again = { $title }（第 { $count } 次）
 sequence-refused = 被拒绝
 shares-moved = 在这一步迁移
 shares-sorted = broker 按组数排序

@@ -1,8 +1,8 @@
 //! Slides follow their run, and keep what a user has done to them.
 
-use orrery_model::base::messages::Locale::English;
+use orrery_model::base::messages::Locale::{Chinese, English};
 use orrery_pictures::walkthrough::{
-    ShownStep, confirm_caption, drop_slide, is_edited, open_slide, set_figure, show_all,
+    ShownStep, Words, confirm_caption, drop_slide, is_edited, open_slide, set_figure, show_all,
 };
 use orrery_scenario::walkthrough::{FigureKind, Step, Text};
 
@@ -11,12 +11,12 @@ use super::presented;
 use crate::support::*;
 
 /// What Present does. A changed design is compared with kaas.
-fn follow(session: &Session, steps: &mut Vec<Step>) -> Option<usize> {
+pub fn follow(session: &Session, steps: &mut Vec<Step>) -> Option<usize> {
     let kaas = (!session.design().is_kaas()).then(|| session.comparison_with_kaas());
     let view = Step { compare: Vec::from_iter(kaas), ..Step::default() };
     let history = history("made", session.clone(), &view, 0);
     let shown = presented(&history).1(&history.view);
-    shown.follow(steps, shown.slides(None).collect())
+    shown.follow(steps, shown.slides().collect())
 }
 
 fn made_for(session: &Session) -> Vec<Step> {
@@ -122,7 +122,7 @@ fn after_a_change_of_design_computed_captions_follow_and_an_edited_one_is_marked
     let mut steps = made_for(&killed);
     edit(&mut steps[1]);
     assert_eq!(outdated(&killed, &steps), [0; 0]);
-    assert_eq!(outdated(&redesigned, &steps), [0, 1, 2]);
+    assert_eq!(outdated(&redesigned, &steps), [1]);
     let mut expected = made_for(&redesigned);
     edit(&mut expected[1]);
     for _ in 0..2 {
@@ -154,4 +154,54 @@ fn slides_from_a_file_are_not_marked_and_still_follow() {
         assert_eq!(follow(&opened, &mut steps), None, "{systems:?}");
         assert_eq!(bare(&steps), bare(session.walkthrough()), "{systems:?}");
     }
+}
+
+#[test]
+fn a_slide_stores_no_computed_words() {
+    for step in made_for(&after(&example(), [kill("kaas-1")])) {
+        assert_eq!(step.title.get(English), "");
+        assert!(matches!(step.text.get(English), "" | "{costs}"), "{step:?}");
+    }
+}
+
+#[test]
+fn an_edited_caption_stands_in_both_languages_until_the_other_is_edited() {
+    let killed = after(&example(), [kill("kaas-1")]);
+    let mut steps = made_for(&killed);
+    let computed = shown_all(&killed, &steps)[1].text(Chinese);
+    for (locale, words, expected) in
+        [(English, "Mine", ["Mine", "Mine"]), (Chinese, "我的", ["Mine", "我的"])]
+    {
+        Words::Title.edit(&killed, &mut steps[1], locale, words);
+        follow(&killed, &mut steps);
+        let slide = shown_all(&killed, &steps).remove(1);
+        assert_eq!([English, Chinese].map(|locale| slide.title(locale)), expected);
+        assert_eq!(slide.text(Chinese), computed);
+    }
+}
+
+#[test]
+fn the_slide_of_a_snapshot_ignores_the_design() {
+    let source = after(&example(), [kill("kaas-1")]);
+    let cluster = source.primary().simulation().system().kaas().unwrap();
+    let file = |path: Arc<str>| (path.to_string(), cluster.file_text(&path).unwrap().to_string());
+    let files = cluster.file_paths().into_iter().map(file).collect();
+    let real = Session::of_volume(files, Default::default()).unwrap().finish().unwrap();
+    let steps = made_for(&real);
+    let redesigned = after(&real, [rule("placement", "rendezvous")]);
+    let [one, other] = [&real, &redesigned].map(|own| shown_all(own, &steps)[0].svg(English));
+    assert_eq!(one, other);
+}
+
+#[test]
+fn a_finding_keeps_its_title_when_its_text_is_written() {
+    let (start, mut steps) = (example(), Vec::new());
+    let shown =
+        presented(&history("finding", start.clone(), &Step::default(), 0)).1(&Step::default());
+    let finding = Step { title: Text::Plain("Found".into()), ..start.step_here() };
+    shown.follow(&mut steps, vec![finding.clone()]);
+    Words::Text.edit(&start, &mut steps[0], English, "Mine");
+    shown.follow(&mut steps, vec![finding]);
+    let slide = shown_all(&start, &steps).remove(0);
+    assert_eq!([slide.title(Chinese), slide.text(Chinese)], ["Found", "Mine"]);
 }

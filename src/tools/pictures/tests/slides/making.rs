@@ -2,6 +2,7 @@
 
 use orrery_model::base::messages::Locale::English;
 use orrery_pictures::walkthrough::{ShownStep, add_slides, export, set_figure};
+use orrery_review::Population;
 use orrery_review::Review;
 use orrery_scenario::walkthrough::{Comparison, FigureKind, STEPS_MAX, Step, Text};
 use orrery_verify::offsets::situation::Situation;
@@ -36,10 +37,10 @@ fn only_a_dropped_slide_is_added_again_and_the_costs_stay_last() {
     let new = [phases, made].concat();
     for dropped in 0..all.len() {
         let mut steps = all.clone();
-        let text = steps.remove(dropped).text;
+        let dropped = steps.remove(dropped);
         assert_eq!(add_slides(&mut steps, usize::MAX, new.clone()), 1);
         assert!(steps.last().is_some_and(has_costs));
-        assert!(steps.iter().rev().take(2).any(|step| step.text == text));
+        assert!(steps.iter().rev().take(2).any(|step| *step == dropped));
     }
     for step in all.iter_mut().filter(|step| step.phase.is_some()) {
         step.text = Text::Plain("Edited".into());
@@ -64,7 +65,12 @@ fn a_comparison_repeats_its_branch() {
         let job = session.compared(&session.comparison_with(branch).unwrap());
         let again = job.unwrap().finish().unwrap();
         let facts = |session: &Session| {
-            (session.primary().flavor(), session.rules(), session.total_costs(None))
+            let name = orrery_measure::answer::value::name("All");
+            let costs = Session::account(&[(name.clone(), session.clone())], Some(name), None)
+                .unwrap()
+                .answer
+                .costs;
+            (session.primary().flavor(), session.rules(), costs)
         };
         assert_eq!(facts(&again), facts(branch));
     }
@@ -90,11 +96,11 @@ fn a_slide_of_branches_tells_its_own_action_and_the_last_one_the_difference() {
     let killed = after(&example(), [kill("kaas-1")]);
     let titles = |session: &Session| {
         let history = history("branches", session.clone(), &beside(session, &killed), 0);
-        let (steps, _) = presented(&history);
-        Vec::from_iter(steps.iter().map(|step| step.title.get(English).to_owned()))
+        let (steps, show) = presented(&history);
+        Vec::from_iter(steps.iter().map(|step| show(step).title(English)))
     };
     let added = titles(&after(&killed, [Edit::Scale(4)]));
-    assert!(added[2].starts_with("Scaled from 3 to 4 brokers (Run 1)"), "{added:?}");
+    assert!(added[2].starts_with("Up to “Add kaas-3”: Run 1 is worse than Run 2"), "{added:?}");
     let undone = titles(&example());
     assert!(undone[1].contains("instead of"), "{undone:?}");
 }
@@ -106,7 +112,7 @@ fn a_rolling_restart_opens_into_all_of_its_steps() {
         let history = history("restart", session, &Step::default(), 1);
         let (made, show) = presented(&history);
         let steps = Vec::from_iter(show(&made[1]).details());
-        let titles = Vec::from_iter(steps.iter().map(|step| step.title.get(English)));
+        let titles = Vec::from_iter(steps.iter().map(|step| show(step).title(English)));
         assert_eq!(titles.len(), 6, "{titles:#?}");
         let last = if systems == Systems::Kafka { "broker-0" } else { "kaas-0" };
         assert!(titles[5].contains(last), "{titles:#?}");
@@ -114,21 +120,18 @@ fn a_rolling_restart_opens_into_all_of_its_steps() {
     }
 }
 
-/// What a slide's figures say to a screen reader.
-fn described(session: &Session, slide: usize, figure: Option<FigureKind>) -> String {
-    let history = history("switched", session.clone(), &Step::default(), 0);
-    let (mut made, show) = presented(&history);
-    set_figure(&mut made[slide], figure);
-    let frame = orrery_figure::Frame { width: 900, height: 600, locale: English };
-    let figures = show(&made[slide]).draw(frame, &[0]).figures;
-    let parts = figures.iter().flat_map(|(_, figure)| &figure.parts);
-    parts.map(|part| part.description.as_str()).collect()
-}
-
 #[test]
 fn the_costs_before_any_action_say_that_there_is_none() {
-    let text = described(&example(), 0, None);
-    assert!(text.ends_with("no action"), "{text}");
+    let history = history("none", example(), &Step::default(), 0);
+    let (mut made, show) = presented(&history);
+    set_figure(&mut made[0], None);
+    let frame = orrery_figure::Frame { width: 900, height: 600, locale: English };
+    let (_, costs) = show(&made[0]).draw(frame, &[0]).figures.pop().unwrap();
+    assert!(
+        costs.parts.is_empty() && costs.description.ends_with("no action"),
+        "{}",
+        costs.description
+    );
 }
 
 #[test]
@@ -208,7 +211,7 @@ fn the_slide_of_the_divisor_names_every_moved_group() {
 
 #[test]
 fn the_deck_of_a_faulty_rule_concludes_with_its_difference() {
-    let points = ["7 groups move instead of 4", "4 stale groups instead of none"];
+    let points = ["7 coordinator moves instead of 4", "4 stale groups instead of 0"];
     for (history, point) in faulty_rules().iter().zip(points) {
         let files = exported(history);
         let (_, last) = files[0].rsplit_once("## ").unwrap();
@@ -241,9 +244,8 @@ fn the_deck_of_a_group_counts_only_that_group_and_exports_its_pause() {
     let files = exported(&history("kill", after(&old_example(), [kill("kaas-1")]), &view, 1));
     for (file, text) in [
         (0, "1. kaas-1 coordinates billing"),
-        (0, "2. kaas-1 crashed: billing moved to kaas-2, and 6 partitions had no consumer for 3 s"),
-        (0, "3. In total, for billing: 6 partitions had no consumer for 3 s; 246 records"),
-        (0, "lost their partitions before they could commit"),
+        (0, "2. kaas-1 crashed: billing moved to kaas-2; 6 partitions had no consumer for 3 s"),
+        (0, "3. In total, for billing: 6 partitions had no consumer for 3 s"),
         (0, "if a commit reaches the new coordinator before the first"),
         (0, "can have offsets erased"),
         (2, ">dead<"),
@@ -275,7 +277,7 @@ fn a_comparison_counts_only_the_open_group() {
         assert!(text.contains("2. kaas-1 crashed, for billing"), "{text}");
         assert!(text.contains("4. In total, for billing"), "{text}");
         assert!(!text.contains("24 partitions"), "{text}");
-        assert!(costs.contains(">246<"), "{costs}");
+        assert!(costs.contains(">18<"), "{costs}");
     }
 }
 
@@ -328,7 +330,7 @@ fn the_costs_of_a_repair_begin_with_the_groups_at_risk() {
 fn the_last_slide_of_a_repair_names_the_group_that_has_lost_offsets_in_kaas() {
     let repaired = after(&old_example(), [rule("offsetsLoad", "always")]);
     let mut review = Review::new(&repaired);
-    while review.comparison().events.is_empty() {
+    while review.comparison(Population::Generated).events.is_empty() {
         review.advance().unwrap();
     }
     let script = review.script_of_loss(Situation::FirstCommit).unwrap();
@@ -338,13 +340,14 @@ fn the_last_slide_of_a_repair_names_the_group_that_has_lost_offsets_in_kaas() {
     let (slides, show) = presented(&played);
     let last = show(slides.last().unwrap());
     let (title, text) = (last.title(English), last.text(English));
-    assert!(title.contains("(kaas' rules): billing lost committed offsets"), "{title}");
+    assert!(title.ends_with("with 0 groups that lost offsets instead of 1"), "{title}");
+    assert!(text.starts_with("kaas: billing lost committed offsets."), "{text}");
     assert!(text.contains("3 groups can have offsets erased"), "{text}");
     let frame = orrery_figure::Frame { width: 900, height: 600, locale: English };
     let (_, costs) = last.draw(frame, &[0, 1]).figures.pop().unwrap();
-    let ends = [" 1", " 3"];
+    let ends = [" 1", " 150", " 3"];
     for (row, end) in costs.parts.iter().zip(ends) {
         assert!(row.description.ends_with(end), "{}", row.description);
     }
-    assert!(costs.parts[1].description.starts_with("Groups that can lose"));
+    assert!(costs.parts[2].description.starts_with("Groups that can lose"));
 }

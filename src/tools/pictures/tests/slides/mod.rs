@@ -7,6 +7,7 @@ mod figure;
 mod following;
 mod making;
 mod title;
+mod truth;
 
 use orrery_model::base::messages::Locale;
 use orrery_pictures::walkthrough::{ShownStep, add_slides, show_all};
@@ -109,7 +110,7 @@ fn presented(history: &History) -> (Vec<Step>, impl Fn(&Step) -> ShownStep) {
         ShownStep::new(&history.session, 0, step, &mut next).unwrap()
     };
     let mut steps = Vec::new();
-    add_slides(&mut steps, 0, show(&history.view).slides(None).collect());
+    add_slides(&mut steps, 0, show(&history.view).slides().collect());
     (steps, show)
 }
 

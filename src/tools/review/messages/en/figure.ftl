@@ -59,7 +59,6 @@ review-gain = { $event } { $measure ->
     [busiest] spreads the groups more evenly
     [longest-pause] pauses consumers for less time
     [longest-outage] leaves groups without a coordinator for less time
-    [repeated-per-move] repeats fewer records
    *[offsets-at-risk] puts the offsets of fewer groups at risk
 }
 review-event-within = { $event ->
@@ -80,7 +79,6 @@ review-loss = { $event } { $measure ->
     [busiest] puts more groups on one broker
     [longest-pause] pauses consumers for longer
     [longest-outage] leaves groups without a coordinator for longer
-    [repeated-per-move] repeats more records
    *[offsets-at-risk] puts the offsets of more groups at risk
 }
 review-guarantees-gained = { $count ->
@@ -124,6 +122,13 @@ review-line-and = { $first }, and { $second }
 review-shares = Share of the groups on each broker
 review-shares-own = Groups on each broker
 review-population-generated = { $count } generated groups
+review-counted = The counts are for { $population ->
+    [generated] { $count } generated groups
+   *[own] this cluster's { $count ->
+        [one] group
+       *[other] { $count } groups
+    }
+}.
 review-population-own = This cluster's { $count ->
     [one] group
    *[other] { $count } groups
@@ -168,7 +173,7 @@ review-trend = { $trend ->
     [worse] Worse
    *[same] Same
 }
-review-within-chance = Within chance
+review-within-chance = About the same
 review-cause = “{ $name }”
 review-caused-by = because of { $names }
 review-caused-together = only with several changes together
@@ -186,8 +191,7 @@ review-upgrade-generated = While old and new brokers run side by side, they disa
 review-limit-reads = The time of the extra reads is not simulated. Each read is assumed to return the latest file, and no other broker writes between a broker's read and its write.
 review-limit-commit-sync = Applications that handle a refused commit are not simulated. On kaas patched with this check, commitSync() threw at every move.
 review-limit-unlisted = A stopped broker is listed as dead here. On real kaas a deleted pod is often not listed at all, and the fallback then plays no part.
-review-limit-repeats = Repeated records are not compared, because other groups move under this design.
-review-limit-repeats-later = Repeated records are not compared, because the groups move at other times under this design.
+review-limit-repeats = Repeated records are not compared, because the time since the last commit decides them.
 review-limit-timers = The load that the periodic tasks put on brokers and the volume is not simulated.
 review-limit-startup = The start of a cluster is not simulated, so the rule for it was not compared.
 review-limit-snapshot = A snapshot does not show the brokers' memory. Pinned groups are assumed to have members, and a broker may have had any group before.

@@ -51,7 +51,6 @@ review-gain = { $event }{ $measure ->
     [busiest] 时组的分布更均匀
     [longest-pause] 使消费者暂停的时间更短
     [longest-outage] 使组没有协调器的时间更短
-    [repeated-per-move] 重复处理的记录更少
    *[offsets-at-risk] 时可能丢失 Offset 的组更少
 }
 review-event-within = { $event ->
@@ -72,7 +71,6 @@ review-loss = { $event }{ $measure ->
     [busiest] 时单个 broker 上的组更多
     [longest-pause] 使消费者暂停的时间更长
     [longest-outage] 使组没有协调器的时间更长
-    [repeated-per-move] 重复处理的记录更多
    *[offsets-at-risk] 时可能丢失 Offset 的组更多
 }
 review-guarantees-gained = 多 { $count } 项保证成立
@@ -107,6 +105,10 @@ review-line-and = { $first }，{ $second }
 review-shares = 每个 broker 上组的占比
 review-shares-own = 每个 broker 上的组数
 review-population-generated = { $count } 个生成的组
+review-counted = 以上针对{ $population ->
+    [generated] { $count } 个生成的组
+   *[own] 本集群的 { $count } 个组
+}。
 review-population-own = 此集群的 { $count } 个组
 review-stage = { $stage ->
     [down] { $broker } 宕机
@@ -147,7 +149,7 @@ review-trend = { $trend ->
     [worse] 更差
    *[same] 相同
 }
-review-within-chance = 属于偶然差异
+review-within-chance = 大致相同
 review-cause = “{ $name }”
 review-caused-by = 由于{ $names }
 review-caused-together = 由多处改动共同造成
@@ -164,8 +166,7 @@ review-upgrade-generated = 新旧 broker 同时运行期间，它们对 { $total
 review-limit-reads = 未模拟额外读取所需的时间。假定每次读取都返回最新的文件，且一个 broker 读取与写入之间没有其他 broker 写入。
 review-limit-commit-sync = 未模拟应用如何处理被拒绝的提交。在加入此校验的 kaas 上，commitSync() 在每次迁移时都抛出异常。
 review-limit-unlisted = 这里停止的 broker 被列为已宕机。在真实的 kaas 上，被删除的 Pod 常常根本不被列出，此时后备规则不起作用。
-review-limit-repeats = 未比较重复处理的记录，因为在这个设计下迁移的是另一些组。
-review-limit-repeats-later = 未比较重复处理的记录，因为在这个设计下各组在其他时刻迁移。
+review-limit-repeats = 不比较重复处理的记录，因为它们取决于距上次提交的时间。
 review-limit-timers = 未模拟周期任务给 broker 和卷带来的负载。
 review-limit-startup = 未模拟集群的启动，因此没有比较启动时的规则。
 review-limit-snapshot = 快照不显示 broker 的内存。假定已固定的组都有成员，且任何 broker 之前都可能协调过任何组。

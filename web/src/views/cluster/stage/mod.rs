@@ -27,7 +27,7 @@ use std::sync::Arc;
 use orrery_figure::Frame;
 use orrery_model::kaas::assignment::Health;
 use orrery_scenario::Flavor;
-use orrery_session::{Contrast, Run, Scene, SceneBroker, Session};
+use orrery_session::{Account, Run, Scene, SceneBroker, Session};
 use yew::prelude::*;
 
 use self::runs::{Compared, ShownRun};
@@ -53,8 +53,8 @@ pub struct StageProps {
     /// The session after an edit that the user is considering.
     pub preview: Option<Same<Session>>,
     /// How the compared runs differ, as reported to `on_contrast`.
-    pub contrast: Option<Same<Contrast>>,
-    pub on_contrast: Callback<Option<Same<Contrast>>>,
+    pub contrast: Option<Same<Account>>,
+    pub on_contrast: Callback<Option<Same<Account>>>,
     pub selected: Selected,
     pub filter: Filter,
     pub on_action: Callback<DocumentAction>,

@@ -74,7 +74,7 @@ fn default(stage: &StageProps) -> Shown {
         || stage.selected.broker.is_some()
         || !stage.selected.groups.is_empty();
     let needs_chart = match &stage.contrast {
-        Some(contrast) if contrast.is_past || contrast.is_within_brokers => contrast.is_past,
+        Some(contrast) if contrast.is_past() || contrast.is_within_brokers() => contrast.is_past(),
         _ => is_restart || (is_failover && has_many),
     };
     match !needs_cards && needs_chart {

@@ -157,7 +157,7 @@ pub fn Compared(ComparedProps { stage, comparison }: &ComparedProps) -> Html {
             let (name, mut baseline) = others.as_ref()?.last()?.clone();
             baseline.follow(&told.session);
             let titles = [title, &name].map(|title| value::name(title));
-            Some(Same::new(told.session.contrast_with(&baseline, titles)))
+            Some(Same::new(told.session.contrast(&baseline, titles)))
         });
     use_effect_with(((*contrast).clone(), stage.on_contrast.clone()), |(contrast, report)| {
         report.emit(contrast.clone())
@@ -192,9 +192,9 @@ pub fn Compared(ComparedProps { stage, comparison }: &ComparedProps) -> Html {
     let stated = contrast
         .iter()
         .filter(|_| !document.is_within_phases())
-        .flat_map(|contrast| contrast.summaries.iter().flatten());
+        .flat_map(|contrast| contrast.summaries().unwrap_or_default());
     for (shown, summary) in runs.iter_mut().rev().zip(stated) {
-        shown.summary = tell(summary);
+        shown.summary = tell(&summary);
     }
     let named = |run: &ShownRun| (run.title.clone(), run.other.as_deref().cloned());
     use_screen(match is_pending {

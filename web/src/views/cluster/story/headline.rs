@@ -118,7 +118,7 @@ pub(super) fn links(props: &HeadlineProps) -> Html {
             if let Some(hint) = hint { <p>{ t(hint) }</p> }
             if session.systems() == Systems::Both {
                 if let Some(first) = session.first_difference().filter(|_| session.rolling_restart_of(session.actions_started() - 1).is_none()) {
-                    { act(keys::STORY_SHOW_DIFFERENCE, DocumentAction::SeekTime(first.at)) }
+                    { act(keys::STORY_SHOW_DIFFERENCE, DocumentAction::SeekTime(first)) }
                 }
             } else if is_unsupported {
                 { act(keys::PROTOCOL_SHOW_KAFKA, DocumentAction::Show(Systems::Kafka)) }
