@@ -195,5 +195,5 @@ test("a phone shows the main costs and the warning about offsets with the cards 
 test("the comparison of protocols opens on a difference", async (t) => {
   const page = await openPage(t);
   await choose(page, "Compare", "Rebalance protocols");
-  await page.getByRole("heading", { level: 1, name: /^Cooperative interrupts \S+ least/ }).waitFor();
+  await page.getByRole("heading", { level: 1, name: /^\S+: Eager is worse than Cooperative/ }).waitFor();
 });

@@ -90,7 +90,9 @@ test("a comparison of protocols says where the ranking turns, and why kaas has n
   await button(page, "Present").click();
   await page.locator(".present-dots button").last().click();
   await page
-    .locator(".present-step h1", { hasText: /^In total, for billing: Eager is worse than Cooperative/ })
+    .locator(".present-step h1", {
+      hasText: /^In total, for billing: one run does not tell Eager and Cooperative apart/,
+    })
     .waitFor();
   const costs = page.getByRole("group", { name: /^In total, for billing/ });
   await costs.getByRole("img", { name: /^Partition-seconds .*, Eager [1-9]/ }).waitFor();

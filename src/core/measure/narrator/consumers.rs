@@ -39,7 +39,7 @@ impl ConsumerExperiment {
             let tie = Message::new(keys::NARRATOR_TIE)
                 .with("best", name(*first))
                 .with("name", name(*second));
-            answer.conclusion = clauses(answer.conclusion, tie);
+            answer.conclusion = tie.with("difference", Vec::from_iter(narration.clause.clone()));
         }
         let mut ends = Vec::from_iter(
             [takeover_ms.start(), takeover_ms.end()].map(|ms| grouped((*ms).into())),

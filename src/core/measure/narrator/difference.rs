@@ -128,6 +128,9 @@ fn level(table: &Table, metrics: &[Metric]) -> (Option<Message>, Option<Worse>) 
             row.iter().all(|own| Some(&own.text) == row.first().map(|first| &first.text))
         }) {
             ("same", Worse::Neither)
+        } else if table.columns.iter().all(|own| own.runs.len() == 1 && own.side.is_none()) {
+            // Runs with several phases of the timers can tell smaller differences.
+            ("single", Worse::Neither)
         } else {
             ("unclear", Worse::Neither)
         };

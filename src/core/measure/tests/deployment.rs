@@ -278,7 +278,7 @@ fn the_answer_names_the_worst_and_the_best_protocol_and_why() {
         ),
         (
             r#""staticMembers": true, "kill": true"#,
-            "Rolling deployment: consumers do not recover under KIP-848 (static), but do under Eager (static), with the average partition paused for 10 s; Cooperative (static) is close to Eager (static), so no protocol is clearly best",
+            "No protocol is clearly best: Cooperative (static) is close to Eager (static); consumers do not recover under KIP-848 (static), but do under Eager (static), with the average partition paused for 10 s",
             "stop with UNRELEASED_INSTANCE_ID",
             &[],
         ),
@@ -369,11 +369,11 @@ fn the_conclusion_names_each_protocol_whose_range_overlaps_the_best() {
     let conclusion = |options| compared(options).answer().conclusion.text();
     assert_eq!(
         conclusion(r#"{"pollMs": 2500, "assignMs": 50}"#),
-        "Rolling deployment: Cooperative is worse than KIP-848, with the average partition paused for 19 s instead of 15 s; Eager is close to KIP-848, so no protocol is clearly best"
+        "No protocol is clearly best: Eager is close to KIP-848; Cooperative is worse than KIP-848, with the average partition paused for 19 s instead of 15 s"
     );
     assert_eq!(
         conclusion(r#"{"pollMs": 700, "assignMs": 300, "manualCommits": true, "consumers": 4}"#),
-        "Rolling deployment: Eager is worse than KIP-848, with the average partition paused for 21 s instead of 7.5 s; Cooperative is close to KIP-848, so no protocol is clearly best"
+        "No protocol is clearly best: Cooperative is close to KIP-848; Eager is worse than KIP-848, with the average partition paused for 21 s instead of 7.5 s"
     );
 }
 

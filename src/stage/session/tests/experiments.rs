@@ -51,7 +51,7 @@ fn a_protocol_is_not_charged_with_the_start_of_its_group() {
         after(&shown(&example(), Systems::Kafka), [consumer("billing-1", Command::Crash)]);
     let slow = crashed.with_takeover("billing", 1_000).unwrap().finish().unwrap();
     let answer = ranking(&slow, &slow.protocol_variations(Some("billing")));
-    assert!(answer.conclusion.text().ends_with("no protocol is clearly best"));
+    assert!(answer.conclusion.text().starts_with("No protocol is clearly best"));
     // Its 3 partitions wait for the session timeout, a heartbeat and their takeover.
     let [_, most] = numbers(&answer, Metric::Unconsumed)[2];
     assert!((3 * 45..=3 * (45 + 5 + 3)).contains(&most), "{most}");

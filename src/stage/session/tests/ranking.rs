@@ -35,9 +35,9 @@ fn the_headline_states_the_difference_and_the_reason_says_where_it_turns() {
             Systems::Kaas => {
                 "billing: Eager is better than Cooperative, with 0 partition-seconds without a consumer instead of 6"
             }
-            _ => "no protocol is clearly best",
+            _ => "No protocol is clearly best",
         };
-        assert!(headline.ends_with(expected), "{headline}");
+        assert!(headline.starts_with(expected), "{headline}");
         assert!(ranking.limits[0].text().ends_with(" is better than Eager."));
         assert_eq!(measured(&ranking), count);
         assert!(details(&ranking).contains("takes over a partition in 0 ms."));

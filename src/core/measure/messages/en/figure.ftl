@@ -150,13 +150,14 @@ narrator-level = { $level ->
     [open] consumers recover in none of the runs
     [unknown] { $names } do not clearly differ, but some costs are unknown
     [unclear] { $names } do not clearly differ
+    [single] one run does not tell { $names } apart
    *[same] { $names } do not differ
 }
 narrator-rival = { $name } would be best if { $percent ->
     [0] all batches took the same time
    *[other] batches varied by { $percent } %
 }
-narrator-tie = { $name } is close to { $best }, so no protocol is clearly best
+narrator-tie = No protocol is clearly best: { $name } is close to { $best }; { $difference }
 narrator-why-batches = An eager rebalance waits for the member that polls last, and only members with equal batches poll in step.
 narrator-takeover = This assumes that a consumer takes over a partition in { $ms } ms. { $side ->
     [above] From about { $turn } ms on, { $winner } is better than { $loser }.

@@ -76,13 +76,14 @@ narrator-level = { $level ->
     [open] 消费者在所有运行中都未能恢复
     [unknown] { $names } 没有明显差别，但部分代价未知
     [unclear] { $names } 没有明显差别
+    [single] 一次运行无法区分 { $names }
    *[same] { $names } 没有差别
 }
 narrator-rival = 但如果{ $percent ->
     [0] 所有批次耗时相同
    *[other] 批次耗时相差 { $percent } %
 }，则 { $name } 最好
-narrator-tie = { $name } 与 { $best } 接近，因此没有明显最好的协议
+narrator-tie = 没有明显最好的协议：{ $name } 与 { $best } 接近；{ $difference }
 narrator-why-batches = eager 重平衡要等待最后 poll 的成员，而只有批次耗时相同的成员才会同步 poll。
 narrator-takeover = 这里假设消费者接管一个分区需要 { $ms } 毫秒。{ $side ->
     [above] 从约 { $turn } 毫秒起，{ $winner } 优于 { $loser }。

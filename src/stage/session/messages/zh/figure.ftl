@@ -618,7 +618,7 @@ outcome-at-risk = 在 KIP-848 下，自动提交可能包含正在处理的批�
 outcome-no-rates = 只有所有消费者都设置了 recordsPerSecond 和 producedPerSecond 的组才会统计记录数。
 outcome-ended-early = 运行在最后一个步骤之前结束
 outcome-not-compared = 该运行过大，无法比较两个系统
-outcome-not-replayed = 该运行过大而无法重放，或含有场景文件不支持的步骤。因此结论未指明具体步骤，也可能遗漏被 kaas 丢弃或错报的位移。
+outcome-not-replayed = 该运行过大而无法重放，或含有场景文件不支持的步骤。因此结论未指明具体步骤，也可能遗漏被 kaas 丢弃或错报的 offset。
 outcome-too-large = 该运行过大，无法列出各阶段。数字涵盖最初的 { $time }。
 
 ## Answers: the comparison of the systems
