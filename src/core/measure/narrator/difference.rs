@@ -29,19 +29,21 @@ pub(super) fn tell(narration: &mut Narration, metrics: &[Metric]) {
         None => {
             let mut all = columns.iter().filter_map(|column| column.measured(metric));
             let is_cost = COSTS.contains(&metric) && all.clone().any(|own| own.value > 0);
-            let is_unknown = finding.is_none()
-                && metric == Metric::Repeated
-                && all.clone().count() < columns.len()
-                && columns
-                    .iter()
-                    .flat_map(|own| &own.runs)
-                    .any(|run| super::harm::applies(metric, run));
+            let is_unknown =
+                finding.is_none() && metric == Metric::Repeated && is_unmeasured(&table, metric);
             (is_unknown || is_cost && !all.any(|own| own.is_chance())).then_some(3)
         }
     };
     narration.show(place);
     narration.differing =
         narration.rows.partition_point(|metric| place(&table.columns, *metric) < Some(3));
+}
+
+/// Whether a run lacks the value of a cost that it or another can have.
+fn is_unmeasured(table: &Table, metric: Metric) -> bool {
+    let mut runs = table.columns.iter().flat_map(|column| &column.runs);
+    table.columns.iter().any(|own| own.measured(metric).is_none())
+        && runs.any(|run| super::harm::applies(metric, run))
 }
 
 /// The best run and the worst one, if the metric tells them apart.
@@ -110,17 +112,13 @@ fn level(table: &Table, metrics: &[Metric]) -> (Option<Message>, Option<Worse>) 
     let amounts =
         |metric: &Metric| Vec::from_iter(table.columns.iter().map(|own| own.amount(*metric)));
     let runs = || table.columns.iter().flat_map(|column| &column.runs);
-    let is_partial = |metric: &Metric| {
-        let known = table.columns.iter().filter(|own| own.measured(*metric).is_some()).count();
-        known < table.columns.len() && runs().any(|run| super::harm::applies(*metric, run))
-    };
     let is_open = |metric: &Metric| {
         table.ranking(*metric).order.is_empty() && table.measured(0, *metric).is_some()
     };
     let (level, worse) =
         if metrics.iter().all(is_open) {
             ("open", Worse::Unknown)
-        } else if metrics.iter().any(is_partial)
+        } else if metrics.iter().any(|metric| is_unmeasured(table, *metric))
             || runs().any(|run| run.disruption.as_ref().is_some_and(|all| all.is_truncated))
         {
             ("unknown", Worse::Unknown)
