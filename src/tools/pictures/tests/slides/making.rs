@@ -351,3 +351,16 @@ fn the_last_slide_of_a_repair_names_the_group_that_has_lost_offsets_in_kaas() {
     }
     assert!(costs.parts[2].description.starts_with("Groups that can lose"));
 }
+
+#[test]
+fn a_pause_is_more_alarming_than_a_missing_coordinator() {
+    // Without a controller, the outage is longer than the pause, and so has a row.
+    let history = history("kill", after(&example(), [kill("kaas-0")]), &Step::default(), 1);
+    let costs = exported(&history).pop().unwrap();
+    // The light theme's colours of an error and of a warning.
+    for (value, colour) in [("3 s", "#a3201a"), ("18 s", "#7d4300")] {
+        let (before, _) = costs.rsplit_once(&format!("\">{value}<")).expect(&costs);
+        let fill = before.rsplit_once("fill=").unwrap().1;
+        assert!(fill.contains(colour), "{value}: {fill}");
+    }
+}
