@@ -29,12 +29,13 @@ pub fn use_markdown(write: Option<Callback<(), String>>) {
 
 #[derive(PartialEq, Properties)]
 pub struct CopyMarkdownProps {
-    pub write: Callback<(), String>,
+    /// `None` while the result is being computed.
+    pub write: Option<Callback<(), String>>,
 }
 
 #[component]
 pub fn CopyMarkdown(CopyMarkdownProps { write }: &CopyMarkdownProps) -> Html {
-    use_markdown(Some(write.clone()));
-    let write = write.clone();
-    html! { <button type="button" class="btn ghost" aria-label={t(keys::SHARE_COPY_MARKDOWN)} onclick={move |_| browser::copy(write.emit(()))}>{ ui::icon("copy") }{ "Markdown" }</button> }
+    use_markdown(write.clone());
+    let onclick = write.clone().map(|write| Callback::from(move |_| browser::copy(write.emit(()))));
+    html! { <button type="button" class="btn ghost" aria-label={t(keys::SHARE_COPY_MARKDOWN)} disabled={onclick.is_none()} {onclick}>{ ui::icon("copy") }{ "Markdown" }</button> }
 }

@@ -48,17 +48,16 @@ pub struct CopyPlanProps {
     pub request: Request,
 }
 
-/// A click must write to the clipboard at once, so the button appears when the alternatives have been planned.
+/// A click must write to the clipboard at once, so the button is disabled until the alternatives have been planned.
 #[component]
 pub fn CopyPlan(CopyPlanProps { request }: &CopyPlanProps) -> Html {
     let (planned, is_pending) = use_background(request.clone(), async |request: &Request, task| {
         whole(request, &StepCounter::new(task)).await
     });
-    let Some(Ok(planned)) = planned.filter(|_| !is_pending) else {
-        return Html::default();
-    };
     let request = request.clone();
-    html! { <CopyMarkdown write={move |()| markdown(&request, &planned)} /> }
+    let planned = planned.and_then(Result::ok).filter(|_| !is_pending);
+    let write = planned.map(|planned| Callback::from(move |()| markdown(&request, &planned)));
+    html! { <CopyMarkdown {write} /> }
 }
 
 /// The command's plan, which also has the alternatives.
