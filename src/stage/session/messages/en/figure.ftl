@@ -72,7 +72,7 @@ phase-title = { $kind ->
     [timer] The { $trigger } expires
     [metadata] { $consumer } refreshes its metadata
     [request] { $trigger } arrives
-    [heartbeat] Heartbeat: rejoin
+    [heartbeat] A heartbeat is told to rejoin
     [revoke] Partitions are revoked
     [owners] New owners
     [commit] Offsets are stored

@@ -56,7 +56,7 @@ review-gain = { $event } { $measure ->
     [busiest-afterwards] leaves the brokers better balanced
     [moves] moves fewer groups
     [stale-groups] leaves fewer stale groups
-    [busiest] spreads the groups more evenly
+    [busiest] puts fewer groups on the busiest broker
     [longest-pause] pauses consumers for less time
     [longest-outage] leaves groups without a coordinator for less time
    *[offsets-at-risk] puts the offsets of fewer groups at risk

@@ -48,7 +48,7 @@ review-gain = { $event }{ $measure ->
     [busiest-afterwards] 之后各 broker 更均衡
     [moves] 迁移的组更少
     [stale-groups] 留下的残留组更少
-    [busiest] 时组的分布更均匀
+    [busiest] 时最忙的 broker 上的组更少
     [longest-pause] 使消费者暂停的时间更短
     [longest-outage] 使组没有协调器的时间更短
    *[offsets-at-risk] 时可能丢失 Offset 的组更少
