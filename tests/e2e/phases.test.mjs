@@ -89,11 +89,7 @@ test("a comparison of protocols says where the ranking turns, and why kaas has n
   await headline(page, /^billing: Eager is worse than Cooperative/);
   await button(page, "Present").click();
   await page.locator(".present-dots button").last().click();
-  await page
-    .locator(".present-step h1", {
-      hasText: /^In total, for billing: one run does not tell Eager and Cooperative apart/,
-    })
-    .waitFor();
-  const costs = page.getByRole("group", { name: /^In total, for billing/ });
+  await page.locator(".present-step h1", { hasText: /^billing: Eager is worse than Cooperative/ }).waitFor();
+  const costs = page.getByRole("group", { name: /^The last action/ });
   await costs.getByRole("img", { name: /^Partition-seconds .*, Eager [1-9]/ }).waitFor();
 });

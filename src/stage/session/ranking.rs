@@ -1,6 +1,6 @@
 //! Which variation of a group's consumers is interrupted least, over several phases of their timers.
 
-use orrery_measure::answer::{Answer, value};
+use orrery_measure::answer::value;
 use orrery_measure::experiment::{
     Assumption, Column, ConsumerExperiment, Metric, Table, opposite_variation,
 };
@@ -11,16 +11,16 @@ use orrery_scenario::{Flavor, RebalanceProtocol, Variation};
 
 use super::trial::{DELAYS_MS, Trial};
 use super::{Job, Session, SessionError};
-use crate::keys;
+use crate::{Account, keys};
 
 impl Session {
     /// Runs the last action under each variation, with one group's consumers. `finish` completes a job.
-    pub async fn ranking_answer<E>(
+    pub async fn ranking<E>(
         &self,
         group: &str,
         variations: &[Variation],
         mut finish: impl AsyncFnMut(Result<Job, SessionError>) -> Result<Self, E>,
-    ) -> Result<Answer, E> {
+    ) -> Result<Account, E> {
         let mut simulate = async |assumption| {
             let mut table = Table::default();
             for variation in variations {
@@ -40,9 +40,10 @@ impl Session {
         let experiment =
             ConsumerExperiment::run(table, (least == most).then_some(least), other).await?;
         let percent = self.poll_variation_percent(group);
-        let (mut answer, finding) =
+        let (mut answer, narration) =
             experiment.answer(value::name(&shown(group)), percent, least..=most);
-        let why = match finding
+        let why = match narration
+            .finding
             .map(|own| (variations.get(own.better), experiment.ranking.winners.len()))
         {
             Some((Some(Variation::Protocol(RebalanceProtocol::Eager)), 1)) => {
@@ -67,6 +68,6 @@ impl Session {
         {
             answer.notes.push(keys::RANKING_NO_KIP848.into());
         }
-        Ok(answer)
+        Ok(Account { answer, narration, moves: None, is_series: false })
     }
 }

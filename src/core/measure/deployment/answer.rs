@@ -1,5 +1,6 @@
 //! The answer to a deployment: why the worst protocol pauses partitions for longest, and the costs of each.
 
+use crate::narrator::Narration;
 use orrery_model::base::messages::{Message, grouped};
 use orrery_model::base::time::Millis;
 use orrery_model::protocol::version::Version;
@@ -26,7 +27,7 @@ impl DeploymentComparison {
     pub fn answer(&self) -> Answer {
         let (subject, percent) =
             (keys::DEPLOYMENT_SUBJECT.into(), self.options().poll_variation_percent);
-        let (mut answer, finding) = self.experiment.answer(
+        let (mut answer, Narration { finding, .. }) = self.experiment.answer(
             subject,
             percent,
             self.deployment.assign_ms..=self.deployment.assign_ms,

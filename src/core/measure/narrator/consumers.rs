@@ -5,13 +5,13 @@ use orrery_model::base::messages::grouped;
 use std::ops::RangeInclusive;
 
 use super::words::clauses;
-use super::{Finding, narrate};
+use super::{Narration, narrate};
 use crate::answer::{Answer, Metric, Worse};
 use crate::experiment::{ConsumerExperiment, Turn, opposite_variation};
 use crate::keys;
 
 impl ConsumerExperiment {
-    /// The answer and its finding, for consumers whose batches vary by `percent`, and that need `takeover_ms` for a partition.
+    /// The answer and its narration, for consumers whose batches vary by `percent`, and that need `takeover_ms` for a partition.
     /// Only an answer that depends on the batches has a reason.
     #[must_use]
     pub fn answer(
@@ -19,7 +19,7 @@ impl ConsumerExperiment {
         subject: Message,
         percent: u32,
         takeover_ms: RangeInclusive<u32>,
-    ) -> (Answer, Option<Finding>) {
+    ) -> (Answer, Narration) {
         let narration = narrate(self.table.clone(), &[Metric::Unconsumed]);
         let mut answer = narration.answer(Some(subject), None);
         let name = |index: usize| {
@@ -60,6 +60,6 @@ impl ConsumerExperiment {
             }
             Turn::Unknown => {}
         }
-        (answer, narration.finding)
+        (answer, narration)
     }
 }

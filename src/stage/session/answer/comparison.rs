@@ -26,9 +26,8 @@ pub struct Account {
     pub narration: Narration,
     /// The conclusion of one run without its pause, if it also says where groups have moved.
     pub moves: Option<Message>,
-
     /// Whether groups have moved before the last action too.
-    pub(super) is_series: bool,
+    pub(crate) is_series: bool,
 }
 
 /// A run in a comparison.

@@ -9,8 +9,9 @@ use orrery_testing::random::{Random, every_seed};
 use crate::support::*;
 
 fn ranking(session: &Session, variations: &[Variation]) -> Answer {
-    complete(session.ranking_answer("billing", variations, async |job| job.and_then(Job::finish)))
+    complete(session.ranking("billing", variations, async |job| job.and_then(Job::finish)))
         .unwrap()
+        .answer
 }
 
 fn of_both(session: &Session) -> Answer {

@@ -10,8 +10,9 @@ use crate::support::*;
 fn ranking(systems: Systems, edit: Edit) -> Answer {
     let session = after(&shown(&example(), systems), [edit]);
     let variations = session.protocol_variations(Some("billing"));
-    complete(session.ranking_answer("billing", &variations, async |job| job.and_then(Job::finish)))
+    complete(session.ranking("billing", &variations, async |job| job.and_then(Job::finish)))
         .unwrap()
+        .answer
 }
 
 fn details(ranking: &Answer) -> String {
@@ -84,7 +85,7 @@ fn a_winner_that_loses_with_varying_batches_is_named_with_that_condition() {
     let session = Session::open(&scenario, None).unwrap().finish().unwrap();
     let variations = session.protocol_variations(Some("g"));
     let finish = async |job: Result<Job, _>| job.and_then(Job::finish);
-    let ranking = complete(session.ranking_answer("g", &variations, finish)).unwrap();
+    let ranking = complete(session.ranking("g", &variations, finish)).unwrap().answer;
     assert_eq!(
         ranking.conclusion.text(),
         "g: Eager is best, with 0 partition-seconds without a consumer against 4 to 8 for Cooperative; Cooperative would be best if batches varied by 30 %"
@@ -95,9 +96,8 @@ fn a_winner_that_loses_with_varying_batches_is_named_with_that_condition() {
 fn the_offered_edit_tells_level_variations_apart_and_a_slow_takeover_reverses_the_winner() {
     let start = after(&Session::empty().unwrap(), [add_groups("g", NewGroups::Consumers(2))]);
     let headline = |session: &Session, variations: &[_]| {
-        let ranking =
-            session.ranking_answer("g", variations, async |job| job.and_then(Job::finish));
-        complete(ranking).unwrap().conclusion.text()
+        let ranking = session.ranking("g", variations, async |job| job.and_then(Job::finish));
+        complete(ranking).unwrap().answer.conclusion.text()
     };
     let protocols = start.protocol_variations(None);
     let level = " do not differ";

@@ -24,8 +24,10 @@ mod labels;
 mod made;
 mod narrated;
 mod picture;
+mod ranked;
 mod slides;
 
+use orrery_model::sim::complete;
 use std::collections::BTreeSet;
 use std::sync::{Arc, OnceLock};
 
@@ -37,7 +39,7 @@ use orrery_model::base::messages::{Locale, Message};
 use orrery_model::base::names::shown;
 use orrery_review::Picture;
 use orrery_scenario::walkthrough::{Comparison, FigureKind, Step, Text};
-use orrery_session::{Job, Run, Scene, Session};
+use orrery_session::{Account, Job, Run, Scene, Session};
 use orrery_snapshot::Check;
 
 pub use self::draw::Drawn;
@@ -49,6 +51,7 @@ pub use self::{
     draw::Fitted,
     made::{Words, confirm_caption, drop_slide, is_edited, made_view, open_slide, take_dropped},
     picture::{guarantee_slides, review_slides},
+    ranked::Ranked,
     slides::plain,
 };
 use crate::keys;
@@ -76,6 +79,7 @@ pub struct ShownStep {
     /// Whether a view has computed the picture, which then need not have the session's design.
     has_given_picture: bool,
     accounts: Arc<narrated::Accounts>,
+    ranking: Option<Arc<Account>>,
 }
 
 #[derive(Clone, Debug)]
@@ -109,7 +113,10 @@ pub fn show_all(session: &Session) -> Result<Vec<ShownStep>, Message> {
             known.push((other.clone(), run.clone()));
             Ok(run)
         })?;
-        all.push(shown.sharing(&all));
+        let finish = async |job: Result<Job, _>| job.and_then(Job::finish);
+        let ranking = Ranked::of(session, step).map(|own| complete(own.account(session, finish)));
+        let ranking = ranking.transpose().map_err(|error| error.0)?;
+        all.push(ranking.into_iter().fold(shown.sharing(&all), ShownStep::with_ranking));
     }
     Ok(all)
 }
@@ -204,6 +211,7 @@ impl ShownStep {
                 .map(Arc::new),
             has_given_picture: false,
             accounts: Arc::default(),
+            ranking: None,
         };
         for (number, answer) in step.answers.iter().enumerate() {
             let checked = session.with_answer(answer);

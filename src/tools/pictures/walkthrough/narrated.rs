@@ -73,7 +73,8 @@ impl ShownStep {
             }
         };
         let runs = || self.named(self.runs.first().map(|own| &own.session), locale);
-        cached(&self.accounts.total, locale, || Session::account(&runs(), Some(subject), group))
+        let total = || Session::account(&runs(), Some(subject), group);
+        self.ranking.as_deref().or_else(|| cached(&self.accounts.total, locale, total))
     }
 
     /// What the step's action has done by its end. A figure of one group gets that group's numbers.

@@ -2,12 +2,13 @@
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use orrery_model::base::messages::Message;
-use orrery_pictures::walkthrough::{ShownStep, compared_runs};
+use orrery_pictures::walkthrough::{Ranked, ShownStep, compared_runs};
 use orrery_review::Picture;
 use orrery_scenario::walkthrough::Comparison;
-use orrery_session::Session;
+use orrery_session::{Account, Session};
 use yew::prelude::*;
 
 use crate::app::document::Document;
@@ -18,6 +19,7 @@ use crate::widgets::same::Same;
 
 struct Runs {
     all: Vec<(Comparison, Result<Session, Message>)>,
+    rankings: Vec<(Ranked, Arc<Account>)>,
     /// Each step as it was last shown, because its words can take long to make.
     shown: RefCell<BTreeMap<usize, ShownStep>>,
 }
@@ -42,6 +44,9 @@ impl Compared {
                 .sharing(known.as_slice()),
         };
         runs.shown.borrow_mut().insert(index, shown.clone());
+        let ranked = Ranked::of(document, step);
+        let rankings = runs.rankings.iter().filter(|(own, _)| Some(own) == ranked.as_ref());
+        let shown = rankings.fold(shown, |shown, (_, own)| shown.with_ranking(own.clone()));
         let picture = self.1.as_ref().and_then(|all| all.get(index)).cloned();
         Ok(picture.into_iter().fold(shown, ShownStep::with_picture))
     }
@@ -57,13 +62,13 @@ impl Compared {
 
 /// It stays equal while only captions and positions change.
 #[derive(Clone)]
-struct Inputs(Document, Vec<Comparison>);
+struct Inputs(Document, Vec<Comparison>, Vec<Ranked>);
 
 impl PartialEq for Inputs {
     fn eq(&self, other: &Self) -> bool {
         self.0.has_same_script(&other.0)
             && self.0.is_opening() == other.0.is_opening()
-            && self.1 == other.1
+            && (&self.1, &self.2) == (&other.1, &other.2)
     }
 }
 
@@ -71,9 +76,11 @@ impl PartialEq for Inputs {
 #[hook]
 pub fn use_compared(document: &Document, pictures: Option<Same<Vec<Picture>>>) -> Option<Compared> {
     let wanted = if document.is_opening() { Vec::new() } else { compared_runs(document) };
+    let steps = document.walkthrough().iter().filter(|_| !document.is_opening());
+    let ranked = steps.filter_map(|step| Ranked::of(document, step)).collect();
     let (runs, is_pending) = use_background(
-        Inputs(document.clone(), wanted),
-        async |Inputs(document, wanted): &Inputs, task| {
+        Inputs(document.clone(), wanted, ranked),
+        async |Inputs(document, wanted, ranked): &Inputs, task| {
             let mut runs = Vec::new();
             for other in wanted {
                 runs.push((
@@ -84,7 +91,12 @@ pub fn use_compared(document: &Document, pictures: Option<Same<Vec<Picture>>>) -
                     },
                 ));
             }
-            Ok(Runs { all: runs, shown: RefCell::default() })
+            let mut rankings = Vec::new();
+            for own in ranked {
+                let account = own.account(document, async |job| complete(job, task).await).await?;
+                rankings.push((own.clone(), account));
+            }
+            Ok(Runs { all: runs, rankings, shown: RefCell::default() })
         },
     );
     runs.filter(|_| !is_pending && !document.is_opening()).map(|runs| Compared(runs, pictures))

@@ -132,3 +132,21 @@ fn check_all(judge: &mut Judge, name: &str, slides: &[ShownStep]) {
         }
     }
 }
+
+#[test]
+fn the_total_of_protocols_has_the_ranking_of_the_page() {
+    let is_of_protocols = |own: &History| own.view.compare.iter().any(|run| run.protocol.is_some());
+    let history = cases::histories().into_iter().find(is_of_protocols).unwrap();
+    let (suggested, show) = presented(&history);
+    let mut steps = Vec::new();
+    show(&history.view).follow(&mut steps, suggested);
+    let group = steps.last().unwrap().group.clone().unwrap();
+    let mut session = history.session.clone();
+    session.set_walkthrough(steps);
+    let variations = session.protocol_variations(Some(&group));
+    let ranking =
+        session.ranking(&group, &variations, async |job| job.and_then(orrery_session::Job::finish));
+    let conclusion = orrery_model::sim::complete(ranking).unwrap().answer.conclusion;
+    let total = show_all(&session).unwrap().pop().unwrap();
+    assert_eq!(total.title(Locale::English), conclusion.text());
+}

@@ -75,8 +75,6 @@ async fn rank(
     Inputs(document, group, variations, takeover): &Inputs,
     task: &Task,
 ) -> TaskResult<Answer> {
-    assuming(document, group, *takeover, task)
-        .await?
-        .ranking_answer(group, variations, async |job| complete(job, task).await)
-        .await
+    let session = assuming(document, group, *takeover, task).await?;
+    Ok(session.ranking(group, variations, async |job| complete(job, task).await).await?.answer)
 }
