@@ -1,14 +1,12 @@
 // The functions of the package, for every entry: arguments are checked, the core is asked, refusals become errors.
 import { answerLanguage, withLazyAnswer } from "./answer.js";
 import * as check from "./arguments.js";
-import { brokerIds } from "./bulk.js";
 import { core } from "./core.js";
-import { ask, OrreryError, refuse } from "./error.js";
+import { ask, refuse } from "./error.js";
 import { opened, whole } from "./output.js";
 import { answer, answerTwins, filesOf, play, record } from "./scenarios.js";
 
 export { drill, runbook } from "./learn.js";
-export { OrreryError };
 export { diagnose } from "./diagnose.js";
 export { compareDeployment } from "./deployment.js";
 export { compareDesign, explore } from "./design.js";
@@ -18,28 +16,10 @@ export { diff } from "./diff.js";
 export { explain } from "./explain.js";
 export { plan } from "./plan.js";
 export { exportWalkthrough } from "./walkthrough.js";
-export { coordinatorsFor, Placement } from "./bulk.js";
+export * from "./routing.js";
 export { groupFromTables } from "./kafka-tables.js";
 
 /** See types.d.ts, as for everything here. */
-export function fnv1a32(key) {
-  return core().fnv1a32(check.text(key, "key"));
-}
-
-export function javaHashCode(s) {
-  return core().javaHashCode(check.text(s, "s"));
-}
-
-export function partitionFor(groupId, partitions = 50) {
-  check.text(groupId, "groupId");
-  return core().partitionFor(groupId, check.integer(partitions, "partitions", 1, INT32_MAX));
-}
-
-export function coordinatorFor(key, brokers) {
-  check.text(key, "key");
-  return ask(() => core().coordinatorFor(key, ...brokerIds(brokers)));
-}
-
 export function recompute(previous, inputs, rules) {
   const texts = {
     previous: check.optionalJson(previous, "previous"),
@@ -164,5 +144,3 @@ function redactOf(settings) {
 function writtenOf(texts) {
   return Object.fromEntries(Object.entries(texts).map(([name, { written }]) => [name, written]));
 }
-
-const INT32_MAX = 2 ** 31 - 1;

@@ -1,15 +1,13 @@
 // Very many group ids at once. The core hashes UTF-8, JavaScript holds UTF-16: ids cross in pieces of a few thousand,
 // joined with line feeds and encoded straight into the memory of the module, which costs far less than a call per id.
 
-import { core } from "./core.js";
-import { ask, refuse as refuseArgument } from "./error.js";
+import { refuse } from "./error.js";
+import { roomFor, routed } from "./routing-module.js";
 
 /** See types.d.ts. */
 export function coordinatorsFor(keys, brokerSet) {
-  return ask(() => {
-    const [brokers, alive] = brokerIds(brokerSet);
-    return take(keys, (intake) => intake.coordinators(brokers, alive));
-  });
+  const [brokers, alive] = brokerIds(brokerSet);
+  return routed((module) => take(module, keys).coordinators(brokers, alive));
 }
 
 /** See types.d.ts. */
@@ -17,12 +15,12 @@ export class Placement {
   #loaded;
 
   constructor(keys) {
-    this.#loaded = ask(() => take(keys, (intake) => new (core().HashedIds)(intake)));
+    this.#loaded = routed((module) => new module.HashedIds(take(module, keys)));
   }
 
   coordinators(brokerSet) {
-    const loaded = this.#loaded ?? refuseArgument("argument-freed", { name: "Placement" });
-    return ask(() => loaded.coordinators(...brokerIds(brokerSet)));
+    const loaded = this.#loaded ?? refuse("argument-freed", { name: "Placement" });
+    return routed(() => loaded.coordinators(...brokerIds(brokerSet)));
   }
 
   free() {
@@ -39,22 +37,22 @@ export function brokerIds(brokerSet) {
     if (typeof ids !== "object" || ids === null) return [null];
     return typeof ids[Symbol.iterator] === "function" ? [...ids] : Object.keys(ids).filter((id) => ids[id] === true);
   });
-  if (!lists.flat().every((id) => typeof id === "string" && id.isWellFormed())) core().throwPlacementError("brokers", 0);
+  if (!lists.flat().every((id) => typeof id === "string" && id.isWellFormed())) refuse("placement-not-brokers");
   return lists;
 }
 
-/** Fills an intake and hands it on to `use`, which consumes it. */
-function take(keys, use) {
-  const intake = new (core().IdHasher)(Array.isArray(keys) ? keys.length : 0);
+/** Fills an intake, which the caller must consume. */
+function take(module, keys) {
+  const intake = new module.IdHasher(Array.isArray(keys) ? keys.length : 0);
   try {
     if (Array.isArray(keys)) takeStrings(intake, keys);
     else if (Object.prototype.toString.call(keys) === "[object Uint8Array]") takeBytes(intake, keys);
-    else core().throwPlacementError("keys", 0);
+    else refuse("placement-not-keys");
   } catch (error) {
     intake.free();
     throw error;
   }
-  return use(intake);
+  return intake;
 }
 
 function takeStrings(intake, keys) {
@@ -62,7 +60,7 @@ function takeStrings(intake, keys) {
     const end = stringsEnd(keys, start);
     const piece = keys.slice(start, end);
     const text = piece.join("\n");
-    if (!text.isWellFormed()) core().throwPlacementError("surrogate", start + piece.findIndex((id) => !id.isWellFormed()));
+    if (!text.isWellFormed()) refuse("placement-lone-surrogate", { number: start + piece.findIndex((id) => !id.isWellFormed()) });
     // The last line feed is written as a byte: adding it to the text would copy the text.
     const bytes = encode(intake, text);
     if (!intake.lines(bytes, piece.length)) for (const id of piece) intake.id(encode(intake, id) - 1);
@@ -75,7 +73,7 @@ function stringsEnd(keys, start) {
   const most = Math.min(keys.length, start + PIECE_IDS);
   let end = start;
   for (let units = 0; end < most && units < PIECE_UNITS; end++) {
-    if (typeof keys[end] !== "string") core().throwPlacementError("text", end);
+    if (typeof keys[end] !== "string") refuse("placement-not-text", { number: end });
     units += keys[end].length;
   }
   return end;
@@ -106,12 +104,6 @@ function pieceEnd(bytes, start) {
   if (last >= start) return last + 1;
   const next = bytes.indexOf(LINE_FEED, start + PIECE_BYTES);
   return next < 0 ? bytes.length : next + 1;
-}
-
-/** The room as it is now: whatever grows the memory of the module detaches earlier views. */
-export function roomFor(intake, bytes) {
-  const address = intake.buffer(bytes);
-  return new Uint8Array(core().moduleMemory().buffer, address, bytes);
 }
 
 const LINE_FEED = 10;

@@ -33,6 +33,6 @@ function isReproduced(evidence, name) {
 /** A BrokerSet may hold sets and maps, which JSON cannot express. */
 function asLists(brokerSet) {
   if (brokerSet === undefined) return undefined;
-  const [brokers, alive] = ask(() => brokerIds(brokerSet));
+  const [brokers, alive] = brokerIds(brokerSet);
   return { brokers, alive };
 }

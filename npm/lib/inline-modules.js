@@ -1,5 +1,6 @@
 // @ts-check
 // Loads the parts of core.wasm that `kaas-orrery/inline` embeds. xtask/src/inline.rs explains them.
+import { bytesOf } from "./base64.js";
 import { loadSync } from "./core.js";
 import { parts } from "./core-base64.js";
 import { moreImports } from "./core-glue.js";
@@ -36,19 +37,4 @@ export function loadInline(gunzip) {
     );
   for (let index = 1; index < parts.length; index++) moreImports[`part${index}`] = onDemand(index);
   loaded[0] = /** @type {Record<string, Function>} */ (loadSync(gunzip(bytesOf(parts[0]))));
-}
-
-/**
- * A native decoder is much faster, so it is used where the runtime has one.
- * @param {string} base64
- * @returns {Uint8Array<ArrayBuffer>}
- */
-function bytesOf(base64) {
-  const native = Reflect.get(Uint8Array, "fromBase64");
-  if (native) return native.call(Uint8Array, base64);
-  if (globalThis.Buffer) return globalThis.Buffer.from(base64, "base64");
-  const binary = atob(base64);
-  const bytes = new Uint8Array(binary.length);
-  for (let index = 0; index < binary.length; index++) bytes[index] = binary.charCodeAt(index);
-  return bytes;
 }

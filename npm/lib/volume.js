@@ -6,8 +6,7 @@ import { basename, dirname, join } from "node:path";
 import { promisify } from "node:util";
 
 import { integer, options, text } from "./arguments.js";
-import { roomFor } from "./bulk.js";
-import { encodingProblem, isSecret, mayHoldCopy, mayOpen, ReadBudget, readPolicy, VolumeReader } from "./core-glue.js";
+import { encodingProblem, isSecret, mayHoldCopy, mayOpen, moduleMemory, ReadBudget, readPolicy, VolumeReader } from "./core-glue.js";
 import { withHandle } from "./failure.js";
 import { ask, refuse } from "./error.js";
 import { collectFindings } from "./findings.js";
@@ -43,7 +42,8 @@ export async function openTree(path, limits, onProgress) {
   const core = new VolumeReader();
   const take = ({ path, kind, problem, bytes, modifiedMs }) => {
     if (!bytes) return core.name(path, kind === "dir", problem);
-    roomFor(core, bytes.length).set(bytes);
+    const address = core.buffer(bytes.length);
+    new Uint8Array(moduleMemory().buffer, address).set(bytes);
     core.file(path, bytes.length, modifiedMs);
   };
   const { input, ...found } = await new Reader(limitsOf(limits), take, onProgress).volume(text(path, "path"));

@@ -5,7 +5,6 @@
 //! types and error.js turns what is thrown here into an `OrreryError`.
 
 mod assignors;
-mod bulk;
 mod cluster;
 mod content;
 mod deployment;
@@ -27,7 +26,6 @@ mod progress;
 mod recompute;
 mod report;
 mod review;
-mod routing;
 mod rules;
 mod scenarios;
 mod snapshot;

@@ -23,6 +23,15 @@ test("with esbuild, in one script", async (t) => {
   assert.equal(await answer(t, folder), ANSWER);
 });
 
+test("the entry for routing, with Vite", async (t) => {
+  const folder = app(t, "kaas-orrery");
+  writeFileSync(join(folder, "app.js"), `import { coordinatorFor } from "kaas-orrery/routing";
+document.title = coordinatorFor("search", { brokers: ["kaas-0", "kaas-1", "kaas-2"], alive: ["kaas-0", "kaas-2"] }).coordinator;
+`);
+  await vite({ root: folder, configFile: false, logLevel: "warn" });
+  assert.equal(await answer(t, join(folder, "dist")), "kaas-2");
+});
+
 /** A page that asks the package, below this project, where its name means the package. */
 function app(t, from) {
   const folder = mkdtempSync(fileURLToPath(new URL("../../target/bundled-", import.meta.url)));

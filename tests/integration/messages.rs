@@ -105,7 +105,7 @@ fn every_message_of_every_crate_is_found_by_its_id() {
 
 #[test]
 fn messages_for_the_page_are_translated() {
-    let not_on_the_page = ["placement-", "request-", "scenario-run-", "scenario-record-"];
+    let not_on_the_page = ["request-", "scenario-run-", "scenario-record-"];
     for (name, exempt) in [("findings", &[][..]), ("tables", &[]), ("core", &not_on_the_page)] {
         let chinese = variables_by_id("zh", name);
         let untranslated: Vec<String> = variables_by_id("en", name)

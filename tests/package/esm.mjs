@@ -6,10 +6,12 @@ import { createRequire } from "node:module";
 
 import * as orrery from "kaas-orrery";
 import * as inline from "kaas-orrery/inline";
+import * as routing from "kaas-orrery/routing";
 
 assert.equal(orrery.fnv1a32(""), 0x811c9dc5);
 assert.equal(orrery.fnv1a32("a"), 0xe40c292c);
 assert.equal(inline.fnv1a32("a"), 0xe40c292c);
+assert.equal(routing.fnv1a32("a"), 0xe40c292c);
 await orrery.init();
 await inline.init();
 assert.throws(() => orrery.fnv1a32(7), orrery.OrreryError);
@@ -17,6 +19,8 @@ assert.equal(orrery.recompute(null, { brokers: [{ id: "kaas-0", health: "alive" 
 
 const require = createRequire(import.meta.url);
 assert.equal(require("kaas-orrery").fnv1a32, orrery.fnv1a32, "import and require give one instance");
+
+assert.equal(require("kaas-orrery/routing").OrreryError, orrery.OrreryError);
 
 const manifest = require("kaas-orrery/package.json");
 const folder = new URL("node_modules/kaas-orrery/", import.meta.url);

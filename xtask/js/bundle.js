@@ -6,7 +6,7 @@ import { existsSync } from "node:fs";
 import { buildPackage } from "./package.js";
 import { buildSite } from "./site.js";
 
-for (const name of ["app_bg", "core_bg", "lab_bg", "inline/0"]) {
+for (const name of ["app_bg", "core_bg", "routing_bg", "lab_bg", "inline/0"]) {
   const module = `target/bindgen/${name}.wasm`;
   if (!existsSync(module)) {
     console.error(`${module} is missing: run \`cargo xtask build\` without --only first.`);

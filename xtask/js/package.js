@@ -75,14 +75,14 @@ export async function buildPackage(siteInputs) {
 /**
  * Writes the library, the command and the site to a directory, and returns the paths of the bundled source files.
  * @param {string} directory
- * @param {string[]} modules The Wasm modules to include.
+ * @param {string[]} modules The Wasm modules to include as files.
  */
 export async function buildCommand(directory, modules) {
   rmSync(directory, { recursive: true, force: true });
   cpSync("npm/lib", directory, { recursive: true });
   cpSync("dist/web", `${directory}/site`, { recursive: true });
-  for (const name of modules) {
-    cpSync(`target/bindgen/${name}_bg.wasm`, `${directory}/${name}.wasm`);
+  for (const name of modules) cpSync(`target/bindgen/${name}_bg.wasm`, `${directory}/${name}.wasm`);
+  for (const name of [...modules, "routing"]) {
     // wasm-bindgen has no option for further imports, which the first module of `kaas-orrery/inline` has.
     const imports = `"./${name}_bg.js": import0,`;
     const glue = replaceOnce(readFileSync(`target/bindgen/${name}.js`, "utf8"), imports, `${imports} ...moreImports,`);
@@ -93,6 +93,9 @@ export async function buildCommand(directory, modules) {
     const types = readFileSync(`target/bindgen/${name}.d.ts`, "utf8");
     writeFileSync(`${directory}/${name}-glue.d.ts`, `${types}\nexport const moreImports: WebAssembly.Imports;\n`);
   }
+
+  const routing = readFileSync("target/bindgen/routing_bg.wasm", "base64");
+  writeFileSync(`${directory}/routing-base64.js`, `export const encoded = "${routing}";\n`);
 
   await build({
     entryPoints: ["npm/cli/start.ts"],
@@ -114,7 +117,7 @@ async function buildCommonJs(entry, outfile) {
   const builtGlue = {
     name: "built-glue",
     setup({ onResolve }) {
-      onResolve({ filter: /-glue\.js$/ }, ({ path }) => {
+      onResolve({ filter: /-(glue|base64)\.js$/ }, ({ path }) => {
         const glue = resolve(dirname(outfile), basename(path));
         // `cargo xtask serve PATH` does not build the lab.
         return { path: glue, external: !existsSync(glue) };

@@ -11,6 +11,7 @@ for (const [name, path = name] of [
   ["dist/orrery.html"],
   ["npm/dist/core.wasm"],
   ...inlineParts().map((path, index) => [`  inline, part ${index}`, path]),
+  ["npm/dist/routing-base64.js"],
   ["npm/dist/lab.wasm"],
 ]) {
   const bytes = readFileSync(path);
@@ -22,5 +23,5 @@ for (const [name, path = name] of [
  * @param {(string | number)[]} cells
  */
 function printRow(name, ...cells) {
-  console.log(name.padEnd(20), ...cells.map((cell) => String(cell).padStart(10)));
+  console.log(name.padEnd(26), ...cells.map((cell) => String(cell).padStart(10)));
 }

@@ -56,7 +56,7 @@ pub fn run(profile: Profile, only: Option<Part>) -> Result<()> {
     let modules: &[Module] = match only {
         None => &MODULES,
         Some(Part::Page) => &[PAGE],
-        Some(Part::Library) => &[LIBRARY, LAB],
+        Some(Part::Library) => &[LIBRARY, ROUTING, LAB],
         Some(Part::Js) => &[],
     };
     compile(modules, profile)?;
@@ -189,7 +189,7 @@ pub struct Module {
 }
 
 /// All modules.
-pub const MODULES: [Module; 3] = [PAGE, LIBRARY, LAB];
+pub const MODULES: [Module; 4] = [PAGE, LIBRARY, ROUTING, LAB];
 
 /// The page's module.
 pub const PAGE: Module =
@@ -200,6 +200,14 @@ const LIBRARY: Module =
 
 /// The library's module, as far as the command needs it.
 pub const COMMAND: Module = Module { is_divided: false, ..LIBRARY };
+
+/// The module of `kaas-orrery/routing`, which the library and the command use too.
+pub const ROUTING: Module = Module {
+    name: "routing",
+    package: "orrery-npm-routing",
+    artifact: "orrery_npm_routing.wasm",
+    is_divided: false,
+};
 
 const LAB: Module = Module {
     name: "lab",

@@ -5,7 +5,7 @@ use std::{path::Path, time::Instant};
 use anyhow::{Context as _, Result};
 
 use crate::{
-    build::{self, COMMAND, Module, PAGE, Profile},
+    build::{self, COMMAND, Module, PAGE, Profile, ROUTING},
     command::{Run as _, command},
     workspace::{WASM_TARGET, target_dir},
 };
@@ -25,7 +25,7 @@ pub fn run(path: Option<&Path>, port: Option<u16>, open: bool) -> Result<()> {
             path.metadata().with_context(|| format!("cannot read {}", path.display()))?;
             server.args(["target/serve/dist/cli.js", "open"]);
             server.arg(std::path::absolute(path)?);
-            (&[PAGE, COMMAND], "the page, and the command that reads the volume")
+            (&[PAGE, COMMAND, ROUTING], "the page, and the command that reads the volume")
         }
     };
     server.args(["--port", &ports]).args(open.then_some("--open"));

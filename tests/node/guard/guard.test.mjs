@@ -25,6 +25,7 @@ test("package.ftl has exactly the messages that the package uses", () => {
     ...files.map(read).join("\n").match(/(?<=")((argument|cluster|impact|place|problem|snapshot|volume)-[a-z0-9-]+|usage-file|diagnose-too-many|diff-mixed|diff-earlier-needs-worse|diff-fail-on-volume)(?=")/g),
   ]);
   for (const key of read("src/tools/input/messages/en/core.ftl").match(/^[a-z0-9-]+(?= =)/gm)) used.delete(key);
+  for (const key of read("npm/lib/messages.js").match(/(?<=^ {2}")[a-z0-9-]+(?=":)/gm)) used.delete(key);
   assert.deepEqual([...used].sort(), defined.sort());
 });
 

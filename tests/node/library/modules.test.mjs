@@ -42,8 +42,8 @@ test("inline.js loads its further parts on first use, and gives the results of n
   `;
   const script = `
     const scenario = read("scenarios/clients/client-crash-is-missed-after-the-session.json");
-    seen.routed = orrery.coordinatorFor("g", { brokers: ["a"], alive: ["a"] });
     seen.instances = [instances];
+    seen.routed = orrery.coordinatorFor("g", { brokers: ["a"], alive: ["a"] });
     seen.simulated = orrery.runScenario(scenario);
     const files = [{ path: "assignment.json", kind: "file", text: read("cases/inputs/clean/assignment.json") }];
     seen.analyzed = [orrery.analyze(files), orrery.plan(files, { restart: "all" }), orrery.compareDeployment({ consumers: 2 })];
@@ -53,8 +53,8 @@ test("inline.js loads its further parts on first use, and gives the results of n
     seen.instances.push(instances);
   `;
   const { instances, ...results } = run("inline.js", script, setup);
-  assert.deepEqual({ ...results, instances: [1, 1] }, run("node.js", script, setup));
-  assert.ok(instances[0] === 1 && instances[1] > 1, `${instances}`);
+  assert.deepEqual({ ...results, instances: [1, 2] }, run("node.js", script, setup));
+  assert.ok(instances[0] === 1 && instances[1] > 2, `${instances}`);
 });
 
 test("inline.js works without a native base64 decoder", () => {
@@ -78,12 +78,18 @@ test("browser.js can repeat init() after a failed fetch", () => {
   assert.deepEqual(run("browser.js", script), { ...USED, failure: ["wasm-load", "offline", true], fetched: ["core.wasm"] });
 });
 
-test("browser.js asks for init() in every call before it", () => {
+test("browser.js asks for init() in every call before it, except those that route", () => {
   const script = `
     const { init, OrreryError, Cluster, Placement, ...others } = orrery;
-    const { analyzeVolume, claims, diagnoseFiles, readVolume, recheck, ...functions } = others;
-    const validCalls = [() => new Cluster({}), () => new Placement([]), () => orrery.fnv1a32("a")];
-    seen.errors = [...validCalls, ...Object.values(functions)].map((call) => {
+    const { analyzeVolume, claims, diagnoseFiles, readVolume, recheck, ...rest } = others;
+    const { coordinatorFor, coordinatorsFor, fnv1a32, javaHashCode, partitionFor, ...functions } = rest;
+    const valid = {
+      assign: ["range", {}], compareAssignors: ["range", "sticky", {}], compareDeployment: [{}], compareDesign: [{}, { rules: {} }],
+      diff: [{}, {}], drill: [1], explain: ["g", {}], figure: [{ kind: "run", scenario: {} }], groupFromTables: ["a b", "g"],
+      plan: [{}, {}], recompute: [null, {}], diagnose: ["a b"], runbook: [],
+    };
+    const calls = Object.entries(functions).map(([name, call]) => () => call(...(valid[name] ?? [{}])));
+    seen.errors = [() => new Cluster({}), ...calls].map((call) => {
       try { call(); } catch (error) { return [error.name, error.code, error.message].join(" "); }
     });
   `;

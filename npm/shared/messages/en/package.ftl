@@ -8,20 +8,15 @@ place-path = { $message } ({ $path })
 
 ## Invalid arguments
 
-argument-type = { $name } must be { $expected }; got { $found }
 argument-path = { $name } must be content, but "{ $path }" is a path. In Node, pass it to { $reader }(), which reads from disk.
 diff-earlier-needs-worse = Only --fail-on worse and --restore (library: failOn, restore) read an earlier snapshot.
 diff-mixed = { $name } is output of Apache Kafka's admin tools, and the other input is not. Compare two kaas volumes or two sets of tables.
-argument-missing = { $name } is missing; it must be { $expected }
-argument-surrogate = { $name } contains a lone surrogate at index { $index }, so it has no UTF-8 form
-argument-range = { $name } must be an integer from { $low } to { $high }; got { $found }
 argument-unsafe = { $name } contains { $found } at { $path }: beyond 2^53-1 a number is not exact, so pass the JSON text instead
 argument-value = { $name } contains { $found } at { $path }, which JSON cannot express
 argument-unknown = { $name } has an unknown option "{ $option }"; expected one of: { $known }
 argument-twice = { $name } has two entries with the path "{ $path }"
 snapshot-missing = the scenario starts from the files of "{ $folder }": pass them as the option "snapshot"
 cluster-assignment = This cluster has no assignment.json that brokers can read. Only kaas has that file.
-argument-freed = this { $name } was freed; make a new one
 argument-invalid = { $name } is invalid: { $reason }
 
 ## Results

@@ -10,9 +10,7 @@ use std::num::NonZeroU32;
 use crate::base::cast::{u32_of, usize_of};
 use crate::base::hash::bulk::{hash_each, line_end};
 use crate::base::lookup::Lookup;
-use crate::base::messages::Message;
 use crate::kaas::routing::{Brokers, NONE};
-use crate::keys;
 
 /// Routing data for many ids, in input order.
 #[derive(Clone, Debug)]
@@ -63,21 +61,6 @@ pub enum PlacementError {
         /// Position of the id, from 0.
         index: u32,
     },
-    /// The id at this position holds half of a surrogate pair. The core only sees UTF-8; this is
-    /// for callers whose strings are UTF-16.
-    LoneSurrogate {
-        /// Position of the id, from 0.
-        index: u32,
-    },
-    /// The element at this position is not a string. For dynamically typed callers.
-    NotText {
-        /// Position of the id, from 0.
-        index: u32,
-    },
-    /// The ids are neither a list of strings nor bytes. For dynamically typed callers.
-    NotKeys,
-    /// The broker set is not given as lists of strings. For dynamically typed callers.
-    NotBrokers,
     /// More ids than [`KEYS_MAX`].
     TooMany,
 }
@@ -360,29 +343,6 @@ pub fn lines(bytes: &[u8]) -> Result<impl Iterator<Item = &str>, PlacementError>
     Ok(Lines { rest: utf8(bytes)? })
 }
 
-impl PlacementError {
-    /// The user-facing message.
-    #[must_use]
-    pub fn message(&self) -> Message {
-        match *self {
-            Self::NotUtf8 { index } => {
-                Message::new(keys::PLACEMENT_NOT_UTF8).with("index", u64::from(index))
-            }
-            Self::LoneSurrogate { index } => {
-                Message::new(keys::PLACEMENT_LONE_SURROGATE).with("index", u64::from(index))
-            }
-            Self::NotText { index } => {
-                Message::new(keys::PLACEMENT_NOT_TEXT).with("index", u64::from(index))
-            }
-            Self::NotKeys => Message::new(keys::PLACEMENT_NOT_KEYS),
-            Self::NotBrokers => Message::new(keys::PLACEMENT_NOT_BROKERS),
-            Self::TooMany => {
-                Message::new(keys::PLACEMENT_TOO_MANY).with("limit", u64::from(KEYS_MAX))
-            }
-        }
-    }
-}
-
 /// The iterator behind [`lines`]. Faster than `str::split_terminator` on short lines.
 struct Lines<'a> {
     rest: &'a str,
@@ -541,18 +501,6 @@ mod tests {
                     .leak()
             ),
             PlacementError::NotUtf8 { index: 3 }
-        );
-        assert_eq!(
-            PlacementError::NotUtf8 { index: 1234 }.message().text(),
-            "group id at index 1,234 is not UTF-8"
-        );
-        assert_eq!(
-            PlacementError::LoneSurrogate { index: 2 }.message().text(),
-            "group id at index 2 contains a lone surrogate, so it has no UTF-8 form"
-        );
-        assert_eq!(
-            PlacementError::TooMany.message().text(),
-            "more group ids than the limit of 100,000,000"
         );
     }
 

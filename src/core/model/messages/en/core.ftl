@@ -88,12 +88,6 @@ error-no-file-name = Group "{ $group }" cannot have an offsets file: its id is n
 # Placement.
 
 session-no-assignment = There is no valid assignment.json to change. Recompute the assignment first.
-placement-not-utf8 = group id at index { $index } is not UTF-8
-placement-lone-surrogate = group id at index { $index } contains a lone surrogate, so it has no UTF-8 form
-placement-not-text = group id at index { $index } is not a string
-placement-not-keys = group ids must be an array of strings or a Uint8Array of UTF-8 in which a line feed ends each id
-placement-not-brokers = the broker set must be { "{" } brokers, alive { "}" }: brokers a list of ids, alive a list of ids or a map from id to boolean
-placement-too-many = more group ids than the limit of { $limit }
 
 # Why a group moved. "state" and "health" are one of: alive, draining, dead, gone.
 

@@ -1,11 +1,13 @@
-//! Hashing and routing of a single key.
+//! The module of `kaas-orrery/routing`. It formats no message, because the catalogues would be most of its size.
+
+mod bulk;
 
 use orrery_model::base::hash;
 use orrery_model::kaas::routing::Brokers;
 use orrery_results::simulation::Route;
+use serde::Serialize;
+use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::prelude::*;
-
-use crate::convert::to_js;
 
 /// FNV-1a, 32 bits, over the UTF-8 bytes of the key.
 #[wasm_bindgen]
@@ -37,11 +39,12 @@ pub fn coordinator_for(
 ) -> Result<JsValue, JsValue> {
     let brokers = Brokers::from_ids(&brokers, &alive);
     let route = brokers.route(key);
-    to_js(&Route {
+    let route = Route {
         coordinator: route.coordinator.and_then(|index| brokers.id(index)).map(str::to_owned),
         hash: route.hash,
         slot: route.slot,
         preferred: route.preferred.and_then(|index| brokers.id(index)).map(str::to_owned),
         alternate_index: route.alternate,
-    })
+    };
+    Ok(route.serialize(&Serializer::json_compatible())?)
 }

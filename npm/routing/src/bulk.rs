@@ -1,13 +1,10 @@
 //! Routing of many ids at once. Ids arrive in chunks of UTF-8, and only their hashes are kept.
 
-use js_sys::Uint32Array;
+use js_sys::{Array, Uint32Array};
 use orrery_model::base::hash::fnv1a_32;
-use orrery_model::kaas::placement::{self, Placement, PlacementError};
+use orrery_model::kaas::placement::{self, KEYS_MAX, Placement, PlacementError};
 use orrery_model::kaas::routing::Brokers;
 use wasm_bindgen::prelude::*;
-
-use crate::error::ThrownError;
-use crate::memory::buffer_address;
 
 /// Hashes the ids that bulk.js writes into its buffer.
 #[wasm_bindgen]
@@ -27,7 +24,8 @@ impl IdHasher {
 
     /// Grows the input buffer to `bytes` and returns its address.
     pub fn buffer(&mut self, bytes: usize) -> usize {
-        buffer_address(&mut self.scratch, bytes)
+        self.scratch.resize(bytes.max(self.scratch.len()), 0);
+        self.scratch.as_ptr().addr()
     }
 
     /// Hashes the first `bytes` of the buffer as LF-terminated ids.
@@ -37,7 +35,7 @@ impl IdHasher {
     pub fn lines(&mut self, bytes: usize, expected: usize) -> Result<bool, JsValue> {
         let before = self.hashes.len();
         let chunk = self.scratch.get(..bytes).unwrap_or_default();
-        placement::hash_lines(chunk, &mut self.hashes).map_err(|error| to_error(&error))?;
+        placement::hash_lines(chunk, &mut self.hashes).map_err(to_error)?;
         let complete = expected == 0 || self.hashes.len() - before == expected;
         if !complete {
             self.hashes.truncate(before);
@@ -72,10 +70,7 @@ impl HashedIds {
         let no_brokers: [&str; 0] = [];
         let placement =
             Placement::of_hashes(hasher.hashes, &Brokers::from_ids(&no_brokers, &no_brokers));
-        Ok(Self {
-            placement: placement.map_err(|error| to_error(&error))?,
-            coordinators: Vec::new(),
-        })
+        Ok(Self { placement: placement.map_err(to_error)?, coordinators: Vec::new() })
     }
 
     /// Returns the broker index of each id's coordinator.
@@ -87,17 +82,11 @@ impl HashedIds {
     }
 }
 
-/// Throws the core's error for a problem that bulk.js detected.
-#[wasm_bindgen(js_name = throwPlacementError)]
-pub fn throw_placement_error(kind: &str, index: u32) -> Result<(), JsValue> {
-    Err(to_error(&match kind {
-        "surrogate" => PlacementError::LoneSurrogate { index },
-        "text" => PlacementError::NotText { index },
-        "keys" => PlacementError::NotKeys,
-        _ => PlacementError::NotBrokers,
-    }))
-}
-
-fn to_error(error: &PlacementError) -> JsValue {
-    ThrownError::new("", error.message()).into()
+/// The code of the error, and the number in its message.
+fn to_error(error: PlacementError) -> JsValue {
+    let (code, number) = match error {
+        PlacementError::NotUtf8 { index } => ("placement-not-utf8", index),
+        PlacementError::TooMany => ("placement-too-many", KEYS_MAX),
+    };
+    Array::of2(&code.into(), &number.into()).into()
 }
