@@ -328,7 +328,7 @@ impl Verdict {
         let steps = steps.collect();
         let scenario = found.and_then(|(trace, expected)| {
             let name = scenario_name(invariant.id, table.design);
-            let head = (&*name, invariant.sentence().text());
+            let head = (&*name, scenario_title(invariant.sentence()));
             failing_scenario(&replay::to_scenario(table, head, &trace, vec![expected]))
         });
         Self {
@@ -348,6 +348,11 @@ pub(crate) fn scenario_name(id: &str, design: Rules) -> String {
     // The format limits a name's length.
     let name = String::from_iter(name.chars().take(NAME_MAX));
     name.trim_end_matches('-').to_owned()
+}
+
+/// A guarantee alone, as a title, would say the opposite of what the scenario shows.
+pub(crate) fn scenario_title(guarantee: Message) -> String {
+    Message::new(crate::keys::COUNTEREXAMPLE_TITLE).with("guarantee", vec![guarantee]).text()
 }
 
 const NAME_MAX: usize = 100;

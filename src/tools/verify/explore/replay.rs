@@ -14,6 +14,9 @@ use crate::model::Event;
 use crate::model::RuleTable;
 use crate::model::State;
 
+/// Newer releases store no offset of an unknown topic.
+const TOPIC: &str = "events";
+
 /// Builds a scenario that replays `trace` and ends with the `expected` assertions.
 pub(super) fn to_scenario(
     table: &RuleTable,
@@ -45,6 +48,7 @@ pub(super) fn to_scenario(
         ("title", string(title)),
         ("flavor", string("kaas")),
         ("brokers", array(brokers)),
+        ("topics", object([(TOPIC, number(1))])),
     ]);
     with(with_design(head, table.design), "steps", array(steps))
 }
@@ -129,7 +133,10 @@ impl ScenarioBuilder<'_> {
             Event::Delete { broker, group } => {
                 // DeleteGroups finds a non-resident group only after an offset commit.
                 if !state.memory(broker).resident.contains(group) {
-                    self.group_request("OffsetCommit", broker, group, []);
+                    let offset = [("partitionIndex", number(0)), ("committedOffset", number(1))];
+                    let topic = [("name", string(TOPIC)), ("partitions", array([object(offset)]))];
+                    let topics = [("topics", array([object(topic)]))];
+                    self.group_request("OffsetCommit", broker, group, topics);
                 }
                 let id = string(self.table.group(group));
                 self.request("DeleteGroups", broker, object([("groupsNames", array([id]))]));

@@ -30,7 +30,7 @@ use serde_json::{Map, Value, json};
 
 use self::event::{BROKERS, Broker, Event, FIRST_OFFSET, Producer, Sender, TOPIC};
 use self::state::{Offsets, Past, State, StoredFiles};
-use crate::explore::{Report, Verdict, failing_scenario, scenario_name};
+use crate::explore::{Report, Verdict, failing_scenario, scenario_name, scenario_title};
 use crate::keys;
 use crate::sequence::offset_text;
 
@@ -292,7 +292,7 @@ impl OffsetsSearch {
         let about = object([
             ("scenario", number(1)),
             ("name", string(scenario_name(guarantee.id(), self.design))),
-            ("title", string(guarantee.sentence().text())),
+            ("title", string(scenario_title(guarantee.sentence()))),
         ]);
         let head = head(self.design);
         let fields = head.as_object().unwrap_or_default().iter();

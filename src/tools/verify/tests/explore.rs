@@ -201,3 +201,15 @@ fn a_search_serves_the_designs_that_it_cannot_tell_apart() {
     let unswept = Rules { sweep: Sweep::None, ..other };
     assert!(adopted.under(unswept).is_none());
 }
+
+#[test]
+fn the_deletion_of_a_counterexample_succeeds_in_every_release() {
+    use orrery_model::protocol::version::Version;
+    for version in Version::ALL {
+        let report = search(EXHAUSTIVE, Rules::of(version));
+        let deleted = report.verdicts.iter().find(|own| own.invariant == "deleted-stays-deleted");
+        let text = deleted.unwrap().scenario.as_ref().unwrap();
+        let trace = scenario::run(&scenario::parse(text).unwrap(), None).trace();
+        assert!(trace.contains("DeleteGroups") && !trace.contains("GROUP_ID_NOT_FOUND"), "{trace}");
+    }
+}

@@ -7,6 +7,7 @@ invariant-no-cause = No group moves unless a broker changes.
 invariant-clean-sweep = A sweep leaves no stale groups.
 invariant-spared = A sweep drops no group that the broker coordinates.
 invariant-deleted = Once all brokers have loaded the assignment and swept, none lists a deleted group.
+counterexample-title = Counterexample to: { $guarantee }
 invariant-one-coordinator = Two brokers never accept the same group at the same time.
 invariant-live-entry = A pin does not change while its broker is alive.
 invariant-members = A group with members leaves an alive broker only if it is pinned to another.

@@ -7,6 +7,7 @@ invariant-no-cause = 没有 broker 变化时，没有组迁移。
 invariant-clean-sweep = 清理之后不留残留组。
 invariant-spared = 清理不会清除由该 broker 协调的组。
 invariant-deleted = 所有 broker 加载分配并清理后，都不会列出已删除的组。
+counterexample-title = 反例：{ $guarantee }
 invariant-one-coordinator = 任何时刻都没有两个 broker 接受同一个组。
 invariant-live-entry = 只要 broker 存活，指向它的固定项就不变。
 invariant-members = 有成员的组只有被固定到别处时，才会离开存活的 broker。
