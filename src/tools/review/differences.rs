@@ -115,7 +115,14 @@ const fn side(trend: Trend) -> Option<Side> {
 
 /// The most important gain, and the most important cost. For a repair of offsets, a loss that remains is a cost.
 pub(crate) fn headline(entries: &[Entry]) -> [Option<Entry>; 2] {
-    let gain = entries.iter().find(|(_, side)| *side == Side::Better);
+    // A cost that one event lowers and another raises is no gain of the design.
+    let is_mixed = |topic: &Topic| {
+        entries.iter().any(|other| match (topic, other) {
+            (Topic::Cost(own, _), (Topic::Cost(metric, _), Side::Worse)) => own == metric,
+            _ => false,
+        })
+    };
+    let gain = entries.iter().find(|(topic, side)| *side == Side::Better && !is_mixed(topic));
     let is_repair = gain.is_some_and(|(topic, _)| topic.is_about_offsets());
     let is_cost = |(topic, side): &&Entry| {
         *side == Side::Worse || (is_repair && *side == Side::Same && topic.is_about_offsets())

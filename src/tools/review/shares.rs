@@ -322,7 +322,7 @@ impl Played {
             Stage::Down if tone == Tone::Neutral => {
                 let text = Message::new(keys::REVIEW_STAGE_RECEIVERS)
                     .with("count", u64_of(self.receivers()));
-                (text, if self.receivers() > kaas.receivers() { Tone::Ok } else { tone })
+                (text, tone)
             }
             Stage::Returned if moves == 0 => (keys::REVIEW_STAGE_NONE_BACK.into(), Tone::Neutral),
             Stage::Returned if moves == self.moves(Stage::Down) => {

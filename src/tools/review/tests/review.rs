@@ -346,3 +346,16 @@ fn the_review_of_the_newest_release_says_what_is_left_and_what_prevents_that() {
     assert!(comparison.lead()[0].text().starts_with("“Read at every request” would keep"));
     assert!(!comparison.table.has_real_runs());
 }
+
+#[test]
+fn a_cost_that_only_some_events_lower_is_not_the_gain_of_the_headline() {
+    let groups = add_groups("a b c d e f", orrery_session::NewGroups::Empty);
+    let cluster = after(&Session::empty().unwrap(), [groups]);
+    let mut review = Review::new(&cluster);
+    compare(&mut review, &cluster, "fallback=by-id");
+    let own = review.comparison(Population::Own);
+    let sides = own.differences.iter().filter(|one| one.code == <&str>::from(Metric::Busiest));
+    assert_eq!(sides.count(), 2);
+    let conclusion = own.conclusion.unwrap().text();
+    assert!(!conclusion.contains("fewer groups on the busiest"), "{conclusion}");
+}
