@@ -62,7 +62,7 @@ test("the mark of an instant rebalance opens into its states, and the deck has a
   assert.match(await story(page).locator("[aria-current]").textContent(), /^PreparingRebalance/);
   await page.keyboard.press("End");
   await button(page, "Present").click();
-  for (const title of [/^billing-2 crashed/, /^A heartbeat is told to rejoin/]) {
+  for (const title of [/^billing-2 crashed/, /^Consumers are told to rejoin/]) {
     await button(page, "Next").click();
     await page.getByRole("heading", { level: 1, name: title }).waitFor();
   }

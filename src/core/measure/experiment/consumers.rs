@@ -3,7 +3,7 @@
 //! One is the time to take over a partition. The other is that batches differ in length: an eager rebalance waits for
 //! the member that polls last, and members with equal batches poll in step, so they hardly wait.
 
-use super::turn::find_turn;
+use super::turn::{PROBES_MS, find_turn};
 use super::{Column, Measured, Metric, Ranking, Table, Turn};
 
 /// The default. A real batch varies at least so much with its number of records and with the services that it calls.
@@ -28,6 +28,8 @@ pub struct ConsumerExperiment {
     pub opposite: Table,
     pub ranking: Ranking,
     pub turn: Turn,
+    /// Whether the runs of the turn differ clearly below it, and above it. The turn itself compares medians.
+    pub is_turn_clear: [bool; 2],
 }
 
 /// The variation with which a winner is checked: none for batches that vary, and the default for equal ones.
@@ -54,14 +56,24 @@ impl ConsumerExperiment {
             true => simulate(Assumption::OtherBatches).await?,
             false => Table::default(),
         };
-        let turn = find_turn(async |ms| {
-            Ok(match takeover_ms == Some(ms) {
-                true => medians(&table),
-                false => medians(&simulate(Assumption::Takeover(ms)).await?),
-            })
-        })
-        .await?;
-        Ok(Self { ranking: table.ranking(METRIC), table, opposite, turn })
+        let mut known = Vec::from_iter(takeover_ms.map(|ms| (ms, table.clone())));
+        let mut probe = async |ms| {
+            if let Some((_, table)) = known.iter().find(|(own, _)| *own == ms) {
+                return Ok(table.clone());
+            }
+            let table = simulate(Assumption::Takeover(ms)).await?;
+            known.push((ms, table.clone()));
+            Ok(table)
+        };
+        let turn = find_turn(async |ms| Ok(medians(&probe(ms).await?))).await?;
+        let is_turn_clear = match (turn, PROBES_MS) {
+            (Turn::At { below, above, .. }, [least, .., most]) => [
+                probe(least).await?.is_clearly_better(METRIC, below, above),
+                probe(most).await?.is_clearly_better(METRIC, above, below),
+            ],
+            _ => [false; 2],
+        };
+        Ok(Self { ranking: table.ranking(METRIC), table, opposite, turn, is_turn_clear })
     }
 
     /// Whether a variant is clearly worse than another.

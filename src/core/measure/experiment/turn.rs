@@ -6,7 +6,7 @@ use orrery_model::base::sort::Sort;
 use orrery_model::base::time::Millis;
 
 /// The values of `assign_ms` to simulate. Unconsumed time grows about linearly with `assign_ms`, so a few are enough.
-const PROBES_MS: [u32; 3] = [0, 100, 1_000];
+pub(super) const PROBES_MS: [u32; 3] = [0, 100, 1_000];
 
 /// Where the ranking by median turns.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

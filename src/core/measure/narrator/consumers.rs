@@ -48,10 +48,13 @@ impl ConsumerExperiment {
         let assumption = Message::new(keys::NARRATOR_TAKEOVER).with("ms", ends.join("–"));
         match self.turn {
             Turn::At { assign_ms, below, above } => {
-                let (side, winner, loser) = match *takeover_ms.start() < assign_ms {
-                    true => ("above", above, below),
-                    false => ("below", below, above),
-                };
+                let (side, winner, loser) =
+                    match (*takeover_ms.start() < assign_ms, self.is_turn_clear) {
+                        (true, [_, true]) => ("above", above, below),
+                        (true, [_, false]) => ("close-above", above, below),
+                        (false, [true, _]) => ("below", below, above),
+                        (false, [false, _]) => ("close-below", below, above),
+                    };
                 let turn = assumption.with("side", side).with("turn", assign_ms);
                 answer.limits.push(turn.with("winner", name(winner)).with("loser", name(loser)));
             }

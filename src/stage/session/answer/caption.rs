@@ -1,6 +1,7 @@
 //! What a slide says: the answer for an action or for all actions so far, in each of its runs.
 
 use super::words::title;
+use crate::keys;
 use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::Arc;
@@ -53,7 +54,11 @@ impl Session {
             let is_pause = narration.finding.is_some_and(|own| own.metric == Metric::Interrupted);
             let moves =
                 placement.clone().filter(|_| is_pause).map(|own| title(subject.clone(), own));
-            let answer = first.summary.explained(narration.answer(Some(subject), placement));
+            let mut answer = first.summary.explained(narration.answer(Some(subject), placement));
+            // The total counts the pauses of all actions, and the reason explains only one.
+            if is_pause && total.is_some() && first.session.presented_so_far().len() > 1 {
+                answer.reason = answer.reason.map(|why| title(keys::OUTCOME_LONGEST.into(), why));
+            }
             Account { answer, narration, moves, is_series: first.summary.is_series }
         } else {
             // The names of the runs already say which has the changed design.
@@ -64,7 +69,10 @@ impl Session {
         };
         if let Some(total) = total {
             // A slide has no notes, so the last one says on what the risk to offsets depends.
-            account.answer.limits.extend(runs.iter().find_map(|run| run.summary.risk_condition()));
+            account.answer.limits.extend(runs.iter().find_map(|run| {
+                let condition = run.summary.risk_condition()?;
+                Some(if others.is_empty() { condition } else { title(run.name.clone(), condition) })
+            }));
             account.answer.costs.scope = Some(first.summary.harms.at_rate(total));
         }
         Some(account)

@@ -278,7 +278,12 @@ pub(super) fn compare(runs: &[Compared<'_>], subject: Option<Message>) -> Accoun
         variants.len() == 1 || narration.finding.is_some_and(|own| purposes.contains(&own.metric))
     };
     let of_rule = variants.iter().find(is_its_purpose).map(|(rule, variant)| {
-        Message::new(keys::CONTRAST_WHY).with("variant", format!("{rule}-{variant}"))
+        let effect = Message::new(keys::CONTRAST_WHY).with("variant", format!("{rule}-{variant}"));
+        // The sentence before it is then about the run without the rule.
+        match narration.finding.map(|own| own.metric) {
+            Some(Metric::GroupsWithLostOffsets) => title(variant_name(rule, variant), effect),
+            _ => effect,
+        }
     });
     // Runs that do not differ have the same harm, for the same reason.
     let shared =

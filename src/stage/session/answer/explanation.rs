@@ -15,6 +15,7 @@ use orrery_model::protocol::event::RejectionReason;
 use orrery_scenario::Flavor;
 
 use super::harms::SwitchedOff;
+use super::offsets::Misread;
 use super::words::{
     brokers, consumer_failure, consumers_from_first, count, groups, named, time, topics,
 };
@@ -26,7 +27,7 @@ pub(super) enum Explanation {
     // Why offsets, records or consumers were harmed.
     OffsetsOverwritten,
     StagedElsewhere,
-    AnsweredFromCache,
+    AnsweredFromCache(Misread),
     Misconfigured,
     /// OffsetFetch fails with this error. `is_invalid` says that kaas cannot parse the offsets file.
     FetchRefused {
@@ -323,7 +324,11 @@ impl Explanation {
         match self {
             Self::OffsetsOverwritten => keys::OUTCOME_WHY_LOST.into(),
             Self::StagedElsewhere => keys::OUTCOME_WHY_DROPPED.into(),
-            Self::AnsweredFromCache => keys::OUTCOME_WHY_MISREAD.into(),
+            Self::AnsweredFromCache(Misread { broker, answered, stored }) => {
+                on_broker(keys::OUTCOME_WHY_MISREAD, &broker)
+                    .with("answered", answered.to_string())
+                    .with("stored", stored.to_string())
+            }
             Self::Misconfigured => keys::OUTCOME_WHY_UNSTARTED.into(),
             Self::FetchRefused { group, error, is_invalid } => {
                 named(keys::OUTCOME_WHY_NO_POSITION, &group)

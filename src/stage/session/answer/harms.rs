@@ -1,5 +1,6 @@
 //! Reads the harms of a run from its simulation.
 
+use std::collections::BTreeMap;
 use std::ops::Deref;
 use std::sync::Arc;
 
@@ -21,7 +22,7 @@ use orrery_model::sim::{Simulation, System};
 use orrery_scenario::NoFailover;
 
 use super::explanation::Explanation;
-use super::offsets::{dropped_offsets, misread_offsets};
+use super::offsets::{Misread, dropped_offsets, misread_offsets};
 use crate::effects::{failed_consumers, offsets_overwritten};
 use crate::{Run, Scene, keys};
 
@@ -33,6 +34,7 @@ pub(super) struct Harms {
     pub(super) switched_off: Option<SwitchedOff>,
     /// Why the consumers in the longest open pause have no position.
     refused_fetch: Option<Explanation>,
+    wrong_answers: BTreeMap<Arc<str>, Misread>,
 }
 
 impl Deref for Harms {
@@ -77,7 +79,8 @@ impl Harms {
             &counts,
         );
         own.trace.dropped = dropped_offsets(run.events(), start);
-        own.trace.misread = misread_offsets(run, start);
+        own.wrong_answers = misread_offsets(run, start);
+        own.trace.misread = own.wrong_answers.keys().cloned().collect();
         if let Some(group) = group {
             let is_member = |id: &Arc<str>| run.consumers(group).iter().any(|own| own.id == *id);
             let Trace { lost, dropped, misread, stopped, unstarted, unavailable, .. } =
@@ -130,6 +133,7 @@ impl Harms {
         disruption.iter_mut().for_each(|all| all.count_dropped(before, now, counts));
         let waiting = disruption.as_ref().and_then(|all| all.open.as_ref());
         Self {
+            wrong_answers: BTreeMap::new(),
             refused_fetch: waiting.and_then(|pause| refused_fetch(now, &pause.group)),
             trace: Trace {
                 lost: offsets_overwritten(now, start),
@@ -186,7 +190,9 @@ impl Harms {
         Some(match harm {
             Metric::GroupsWithLostOffsets => Explanation::OffsetsOverwritten,
             Metric::GroupsWithDroppedOffsets => Explanation::StagedElsewhere,
-            Metric::GroupsWithWrongOffsets => Explanation::AnsweredFromCache,
+            Metric::GroupsWithWrongOffsets => Explanation::AnsweredFromCache(
+                self.wrong_answers.get(self.misread.first()?)?.clone(),
+            ),
             Metric::Skipped if self.misses_new_partitions() => Explanation::NewPartitionsMissed,
             Metric::FailedConsumers => match self.stopped.first().map(|(_, error)| *error) {
                 None => Explanation::Misconfigured,

@@ -43,9 +43,17 @@ pub(super) fn dropped_offsets(events: &[Event], start: Millis) -> Vec<Arc<str>> 
     dropped.into_iter().cloned().collect()
 }
 
-/// The groups for which kaas has answered an OffsetFetch of the scenario, since `start`, with other offsets than its file had.
-pub(super) fn misread_offsets(run: &Run, start: Millis) -> Vec<Arc<str>> {
-    let (playback, mut groups, mut known) = (run.playback(), BTreeSet::new(), None);
+/// An offset in a response that differs from the one in the group's file.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Misread {
+    pub(super) broker: Arc<str>,
+    pub(super) answered: i64,
+    pub(super) stored: i64,
+}
+
+/// The first wrong answer of kaas for each group, among the scenario's OffsetFetch requests since `start`.
+pub(super) fn misread_offsets(run: &Run, start: Millis) -> BTreeMap<Arc<str>, Misread> {
+    let (playback, mut groups, mut known) = (run.playback(), BTreeMap::new(), None);
     let is_fetch = |event: &Event| {
         matches!(
             event.what,
@@ -54,13 +62,9 @@ pub(super) fn misread_offsets(run: &Run, start: Millis) -> Vec<Arc<str>> {
     };
     let is_kaas = run.simulation().system().kaas().is_ok();
     for (index, frame) in (0..).zip(playback.frames()).take(usize_of(run.position())) {
-        if !is_kaas
-            || frame.at < start
-            || frame.step.is_none()
-            || !playback.events_of(index).iter().any(is_fetch)
-        {
-            continue;
-        }
+        let counts = is_kaas && frame.at >= start && frame.step.is_some();
+        let fetch = playback.events_of(index).iter().find(|event| counts && is_fetch(event));
+        let Some(broker) = fetch.and_then(|event| event.broker.as_ref()) else { continue };
         let before = playback.frame_state(index, known.as_ref().map(|(at, state)| (*at, state)));
         let mut after = known.insert((index, before)).1.clone();
         _ = after.drain_responses();
@@ -70,16 +74,20 @@ pub(super) fn misread_offsets(run: &Run, start: Millis) -> Vec<Arc<str>> {
             let Response::OffsetFetch(fetched) = envelope.response else { continue };
             for own in fetched.iter().filter(|own| own.error_code == ErrorCode::None) {
                 let Some(stored) = stored_offsets(&after, &own.group_id) else { continue };
-                let is_wrong = own.topics.iter().any(|topic| {
-                    topic.partitions.iter().any(|one| {
-                        let stored = stored.get(&key_of(&topic.name, one.partition_index));
-                        one.error_code == ErrorCode::None
-                            && stored.is_some_and(|offset| *offset != one.committed_offset)
-                    })
-                });
-                groups.extend(is_wrong.then(|| own.group_id.clone()));
+                let wrong =
+                    own.topics.iter().find_map(|topic| {
+                        topic.partitions.iter().find_map(|one| {
+                            let stored = *stored.get(&key_of(&topic.name, one.partition_index))?;
+                            let answered = one.committed_offset;
+                            (one.error_code == ErrorCode::None && stored != answered)
+                                .then(|| Misread { broker: broker.clone(), answered, stored })
+                        })
+                    });
+                if let Some(wrong) = wrong {
+                    groups.entry(own.group_id.clone()).or_insert(wrong);
+                }
             }
         }
     }
-    Vec::from_iter(groups)
+    groups
 }

@@ -48,3 +48,4 @@ mod saving;
 mod story;
 mod support;
 mod versions;
+mod wrong_offsets;

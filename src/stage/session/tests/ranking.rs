@@ -120,3 +120,12 @@ fn the_offered_edit_tells_level_variations_apart_and_a_slow_takeover_reverses_th
     let winner = headline(&slow, &protocols);
     assert!(winner.starts_with("g: Eager is worse than Cooperative"), "{winner}");
 }
+
+#[test]
+fn a_turn_between_runs_that_do_not_differ_clearly_names_no_winner() {
+    for systems in [Systems::Kaas, Systems::Kafka] {
+        let text = details(&ranking(systems, consumer("billing-1", Command::Crash)));
+        assert!(text.contains("takes over a partition"), "{text}");
+        assert!(!text.contains("Below about"), "{text}");
+    }
+}

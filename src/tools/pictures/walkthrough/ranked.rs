@@ -36,6 +36,8 @@ impl Ranked {
     ) -> Result<Arc<Account>, E> {
         let mut account = session.ranking(&self.0, &self.1, finish).await?;
         account.answer.costs.scope = Some(keys::SLIDE_RANKED.into());
+        // The other costs are not ranked, and would differ from those of the runs on earlier slides.
+        account.narration.rows.truncate(1);
         Ok(Arc::new(account))
     }
 }

@@ -78,7 +78,7 @@ narrator-amount = { $metric ->
     [groups-with-lost-offsets] { $amount } { $count ->
         [one] group
        *[other] groups
-    } that lost offsets
+    } losing offsets
     [groups-with-dropped-offsets] { $amount } { $count ->
         [one] group
        *[other] groups
@@ -162,5 +162,7 @@ narrator-why-batches = An eager rebalance waits for the member that polls last, 
 narrator-takeover = This assumes that a consumer takes over a partition in { $ms } ms. { $side ->
     [above] From about { $turn } ms on, { $winner } is better than { $loser }.
     [below] Below about { $turn } ms, { $winner } is better than { $loser }.
+    [close-above] With a longer time, { $winner } comes close to { $loser }.
+    [close-below] With a time near 0, { $winner } is close to { $loser }.
    *[none] No time up to { $turn } ms changes which is best.
 }

@@ -88,5 +88,7 @@ narrator-why-batches = eager 重平衡要等待最后 poll 的成员，而只有
 narrator-takeover = 这里假设消费者接管一个分区需要 { $ms } 毫秒。{ $side ->
     [above] 从约 { $turn } 毫秒起，{ $winner } 优于 { $loser }。
     [below] 低于约 { $turn } 毫秒时，{ $winner } 优于 { $loser }。
+    [close-above] 时间更长时，{ $winner } 与 { $loser } 接近。
+    [close-below] 时间接近 0 时，{ $winner } 与 { $loser } 接近。
    *[none] 在 { $turn } 毫秒以内，最好的选择不变。
 }

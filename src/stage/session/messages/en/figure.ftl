@@ -72,7 +72,7 @@ phase-title = { $kind ->
     [timer] The { $trigger } expires
     [metadata] { $consumer } refreshes its metadata
     [request] { $trigger } arrives
-    [heartbeat] A heartbeat is told to rejoin
+    [heartbeat] Consumers are told to rejoin
     [revoke] Partitions are revoked
     [owners] New owners
     [commit] Offsets are stored
@@ -227,8 +227,8 @@ ranking-other-batches = { $percent ->
    *[other] The same if batches vary by { $percent } % (around 1 s, unless set)
 }
 ranking-why-eager = Eager revokes every partition but reassigns them in one round; the others revoke fewer, which wait for another heartbeat.
-ranking-why-incremental = It revokes only the partitions that change their owner.
-ranking-why-tie = The timing of heartbeats decides between the better choices.
+ranking-why-incremental = Unlike Eager, the other protocols revoke only the partitions that change their owner.
+ranking-why-tie = Which of the two is better depends on when the action falls between two heartbeats.
 ranking-method = Each range covers { $runs } runs, in which the actions fall at different times between two heartbeats.
 ranking-no-kip848 = kaas has no KIP-848 run, because it does not serve ConsumerGroupHeartbeat; Apache Kafka has one.
 contrast-by-chance = These counts are for this cluster's groups, and other group ids give others. Change the design also compares thousands.
@@ -595,7 +595,8 @@ outcome-for-group = { $action }, for { $name }
 
 outcome-why-lost = A commit reached a coordinator that had not loaded the latest offsets, and replaced their file.
 outcome-why-dropped = EndTxn succeeded, but the broker that staged the offsets did not store them. The group will process the transaction's records again.
-outcome-why-misread = The coordinator answered from its cache, which differed from the offsets file.
+outcome-why-misread = { $broker } answered { $answered } from its cache, while the offsets file had { $stored }.
+outcome-longest = The longest pause
 outcome-why-unstarted = heartbeat.interval.ms must be below session.timeout.ms, or the consumer throws at its start.
 outcome-why-no-position = OffsetFetch fails with { $error }, so the consumers of { $name } do not know where to start.{ $file ->
     [invalid] {" "}kaas cannot parse the group's offsets file.

@@ -68,7 +68,7 @@ phase-title = { $kind ->
     [timer] { $trigger }到期
     [metadata] { $consumer } 刷新元数据
     [request] 收到 { $trigger }
-    [heartbeat] 心跳：重新加入
+    [heartbeat] 消费者被要求重新加入
     [revoke] 撤销分区
     [owners] 新的所有者
     [commit] 保存 Offset
@@ -206,8 +206,8 @@ ranking-other-batches = { $percent ->
    *[other] 批次耗时浮动 { $percent }% 时（未设置则约 1 秒）
 }
 ranking-why-eager = Eager 撤销所有分区，但一轮即可重新分配；其他协议撤销的分区较少，但这些分区要再等一次心跳。
-ranking-why-incremental = 它只撤销需要更换所有者的分区。
-ranking-why-tie = 较好的几个选择之间的差别取决于心跳的时机。
+ranking-why-incremental = 与 Eager 不同，其他协议只撤销需要更换所有者的分区。
+ranking-why-tie = 两者谁更好，取决于操作落在两次心跳之间的什么时刻。
 ranking-method = 每个范围来自 { $runs } 次运行，各次的操作落在两次心跳之间的不同时刻。
 ranking-no-kip848 = kaas 不处理 ConsumerGroupHeartbeat，因此没有 KIP-848 的运行；Apache Kafka 有。
 contrast-by-chance = 这些数字只针对本集群的组，换一批组 ID 会得到不同的结果。“更改设计”还会比较数千个组。
@@ -475,7 +475,8 @@ outcome-for-group = { $action }（对 { $name } 而言）
 
 outcome-why-lost = 协调器尚未加载最新的 Offset 就收到了提交，Offset 文件因此被覆盖。
 outcome-why-dropped = EndTxn 成功了，但暂存这些 Offset 的 broker 没有保存它们。该组会再次处理该事务的记录。
-outcome-why-misread = 协调器用自己的缓存作答，而缓存与 Offset 文件不一致。
+outcome-why-misread = { $broker } 用自己的缓存回答了 { $answered }，而 Offset 文件中是 { $stored }。
+outcome-longest = 最长的暂停
 outcome-why-unstarted = heartbeat.interval.ms 必须小于 session.timeout.ms，否则消费者启动时会抛出异常。
 outcome-why-no-position = OffsetFetch 以 { $error } 失败，因此 { $name } 的消费者不知道从何处开始。{ $file ->
     [invalid] kaas 无法解析该组的 Offset 文件。

@@ -180,7 +180,7 @@ slide-total = { $count ->
    *[other] In total, across all groups
 }
 slide-total-group = In total, for { $group }
-slide-ranked = The last action, in several runs
+slide-ranked = The last action, tried at several times
 slide-up-to = Up to “{ $action }”
 slide-again = { $title } (action { $count })
 slide-no-action = No costs, because there is no action

@@ -163,7 +163,7 @@ slide-total = { $count ->
    *[other] 所有消费者组总计
 }
 slide-total-group = { $group } 总计
-slide-ranked = 最后一个操作，多次运行
+slide-ranked = 最后一个操作，在多个时刻各试一次
 slide-up-to = 截至“{ $action }”
 slide-again = { $title }（第 { $count } 个操作）
 slide-no-action = 没有操作，因此没有代价

@@ -340,8 +340,9 @@ fn the_last_slide_of_a_repair_names_the_group_that_has_lost_offsets_in_kaas() {
     let (slides, show) = presented(&played);
     let last = show(slides.last().unwrap());
     let (title, text) = (last.title(English), last.text(English));
-    assert!(title.ends_with("with 0 groups that lost offsets instead of 1"), "{title}");
+    assert!(title.ends_with("with 0 groups losing offsets instead of 1"), "{title}");
     assert!(text.starts_with("kaas: billing lost committed offsets."), "{text}");
+    assert!(text.contains("offsets. Read at every request: A broker reads"), "{text}");
     assert!(text.contains("3 groups can have offsets erased"), "{text}");
     let frame = orrery_figure::Frame { width: 900, height: 600, locale: English };
     let (_, costs) = last.draw(frame, &[0, 1]).figures.pop().unwrap();
@@ -363,4 +364,13 @@ fn a_pause_is_more_alarming_than_a_missing_coordinator() {
         let fill = before.rsplit_once("fill=").unwrap().1;
         assert!(fill.contains(colour), "{value}: {fill}");
     }
+}
+
+#[test]
+fn the_total_of_two_failures_says_which_pause_it_explains() {
+    let session = after(&example(), [kill("kaas-1"), kill("kaas-2")]);
+    let both = history("two failures", session, &Step::default(), 2);
+    let (slides, show) = presented(&both);
+    let text = show(slides.last().unwrap()).text(English);
+    assert!(text.starts_with("The longest pause: "), "{text}");
 }
