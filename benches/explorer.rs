@@ -17,7 +17,7 @@ mod support;
 use std::process::ExitCode;
 
 use checker::Checked;
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Rules;
 use orrery_verify::explore::{Bounds, Explorer, Model};
 use support::{Contestants, Rounds, millis};
 

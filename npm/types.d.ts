@@ -298,7 +298,7 @@ export type Restored<Directory> = Directory extends string ? { restore: Restore 
  * @param changes One change or several, in order. Brokers can be named by id or by pod.
  * @throws OrreryError if brokers would reject assignment.json, or a change or option is invalid.
  */
-export function plan<System extends Flavor = Flavor>(files: Volume, changes: PlanChange | ProposedChange | readonly (PlanChange | ProposedChange)[], options?: PlanOptions & { flavor?: System }): Of<Plan, System>;
+export function plan<System extends Flavor = Flavor>(files: Volume, changes: PlanChange | readonly PlanChange[], options?: PlanOptions & { flavor?: System }): Of<Plan, System>;
 
 /** See {@link plan}. */
 export interface PlanOptions extends AnswerOptions, VersionOption {
@@ -356,10 +356,7 @@ export type BrokerChange =
   /** Brokers join or leave until there are so many: by their numbers, as in a StatefulSet. */
   | { scale: number }
   /** Every broker follows another variant of a rule. */
-  | { [Rule in keyof RuleVariants]-?: { rule: Rule; variant: NonNullable<RuleVariants[Rule]> } }[keyof RuleVariants];
-
-/** A step of a plan in which every broker adopts a proposed change. */
-export type ProposedChange = { [Rule in keyof ProposedRules]-?: { rule: Rule; variant: NonNullable<ProposedRules[Rule]> } }[keyof ProposedRules];
+  | { [Rule in keyof DesignRules]-?: { rule: Rule; variant: NonNullable<DesignRules[Rule]> } }[keyof DesignRules];
 
 // ---------------------------------------------------------------------------------------------- assignments
 
@@ -460,42 +457,8 @@ export interface RecomputeInputs {
   controller?: string;
 }
 
-/** Variants of the design rules; the first of each is the real one and the default, the others show what a broken rule does. */
-export interface RuleVariants {
-  /** What the hash is divided by. */
-  divisor?: "full-broker-set" | "alive-count";
-  /** Which brokers get a row. */
-  listedBrokers?: "all" | "alive-only";
-  /** Who picks the broker of a first entry. */
-  firstEntry?: "same-hash" | "rendezvous";
-  /** When an entry goes. */
-  retireEntry?: "broker-gone" | "group-quiet";
-  /** Which tiers a broker asks whether it coordinates a group. */
-  ownershipCheck?: "both-tiers" | "explicit-only" | "explicit-everywhere";
-  /** Which groups the takeover pass walks. */
-  sweep?: "resident" | "owned" | "none";
-  /** Whether lists hide groups that are coordinated elsewhere. */
-  readFilter?: "on" | "off";
-  /** What a broker accepts before it knows an assignment. */
-  bootstrap?: "always-true-until-swap" | "none";
-}
-
-/** Proposed changes, which kaas does not have. The first value of each rule is that of kaas, and the default. */
-export interface ProposedRules {
-  /** When a broker reads a group's offsets file. */
-  offsetsLoad?: "on-join" | "if-uncached" | "after-move" | "always";
-  /** Who may commit offsets. */
-  commitCheck?: "none" | "member";
-  /** Whether the controller pins the groups of a dead broker to their fallback. */
-  failoverPin?: "none" | "fallback";
-  /** Which broker takes a group whose slot's broker is not alive. */
-  fallback?: "by-slot" | "by-id";
-  /** How a group without a pin is placed. */
-  placement?: "modulo" | "rendezvous";
-}
-
-/** A design of kaas. Any combination is valid. */
-export interface DesignRules extends RuleVariants, ProposedRules {}
+/** A design of kaas. Any combination of its rules is valid, and the default of each is what kaas does. */
+export type DesignRules = NonNullable<Scenario["rules"]>;
 
 // ---------------------------------------------------------------------------------------------- scenarios and clusters
 

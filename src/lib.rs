@@ -39,7 +39,7 @@ pub use orrery_model::base::time::WallTime;
 pub use orrery_model::kaas::assignment::Health;
 pub use orrery_model::kaas::ownership::Tier;
 pub use orrery_model::kaas::routing::partition_for;
-pub use orrery_model::protocol::rules::Rules;
+pub use orrery_model::protocol::design::Rules;
 pub use orrery_model::protocol::version::Version;
 pub use orrery_model::sim::{History, Simulation};
 #[cfg(feature = "tools")]

@@ -3,7 +3,7 @@
 use js_sys::Function;
 use orrery_measure::answer::sentence;
 use orrery_model::base::messages::Message;
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Rules;
 use orrery_model::protocol::version::Version;
 use orrery_pictures::review;
 use orrery_results::simulation::{AgainstKaas, Explored};

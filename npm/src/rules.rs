@@ -4,13 +4,14 @@ use orrery_measure::arguments::read;
 use orrery_model::base::json;
 use orrery_model::base::json::de::Mismatch;
 use orrery_model::base::messages::Message;
-use orrery_model::protocol::design::all_rules;
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::{Rules, all_rules, proposed_variants};
 use orrery_model::protocol::version::Version;
+use orrery_scenario::variant_name;
 use orrery_session::TimedDesign;
 use wasm_bindgen::prelude::*;
 
 use crate::error::in_argument;
+use crate::messages::locale;
 
 /// Parses `{rule: variant}`. Omitted rules keep kaas' behaviour.
 pub fn parse_rules(text: Option<String>) -> Result<Rules, JsValue> {
@@ -39,6 +40,16 @@ pub fn parse_version(text: &str) -> Result<Version, JsValue> {
 pub fn check_rule(rule: &str, value: &str) -> Result<(), JsValue> {
     let mut design = TimedDesign::default();
     design.set(rule, value).map_err(in_argument("--rule"))
+}
+
+/// The proposed changes, as lines of the help.
+#[wasm_bindgen]
+#[must_use]
+pub fn proposals() -> String {
+    let line = |(rule, variant)| {
+        format!("  {rule}={variant}: {}", variant_name(rule, variant).text_in(locale()))
+    };
+    Vec::from_iter(proposed_variants().map(line)).join("\n")
 }
 
 /// Applies a version, `{rule: variant}` and `{timer: ms}` to a design. Also returns a remark on each value that is kaas' own and changes nothing.

@@ -3,12 +3,9 @@
 //! tests/node compares them with the unions of types.d.ts. Sample results
 //! alone would miss a variant that no scenario produces.
 
-use std::collections::BTreeMap;
 
 use orrery_model::assignor::Assignor;
-use orrery_model::base::collect::Collect;
 use orrery_model::protocol::event::{Cause, EventKind};
-use orrery_model::protocol::rules::RULES;
 use serde_json::json;
 use strum::VariantNames as _;
 use wasm_bindgen::prelude::*;
@@ -18,11 +15,8 @@ use crate::convert::to_json;
 /// Returns the sets as JSON. Those under `variants` are spelled as in Rust, the others as in results.
 #[wasm_bindgen]
 pub fn vocabulary() -> Result<String, JsValue> {
-    let rule_variants: BTreeMap<_, _> =
-        RULES.iter().map(|rule| (rule.id, rule.variants)).into_map();
     to_json(&json!({
         "assignors": Assignor::ALL,
-        "ruleVariants": rule_variants,
         "variants": {
             "cause": Cause::VARIANTS,
             "event": EventKind::VARIANTS,

@@ -9,7 +9,7 @@ use orrery_analysis::volume::{File, Volume};
 use orrery_input::tables::Tables;
 use orrery_measure::plan::{AllKeyword, BrokerSelection, Change, ShutdownMode};
 use orrery_model::base::messages::{Locale, Localize};
-use orrery_model::protocol::rules::{Divisor, Rules};
+use orrery_model::protocol::design::{Divisor, Rules};
 use orrery_testing::{read, tests};
 use orrery_verify::explore::{Bounds, Explorer};
 use serde::Serialize;

@@ -242,8 +242,9 @@ fn variables(
 #[test]
 fn chinese_has_one_word_for_an_offset() {
     let others = ["../npm/shared/messages", "../web/messages"].map(|path| tests().join(path));
-    for directory in core_directories().chain(others) {
-        for path in codegen::catalogues(&directory.join("zh")).unwrap() {
+    let chinese = core_directories().chain(others).map(|own| own.join("zh"));
+    for directory in chinese.chain([tests().join("../src/core/model/protocol/design")]) {
+        for path in codegen::catalogues(&directory).unwrap() {
             let text = read(&path);
             assert!(
                 !["偏移", "位移", "位点"].iter().any(|word| text.contains(word)),

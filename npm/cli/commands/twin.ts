@@ -1,4 +1,5 @@
 import { Command } from "commander";
+import { core } from "../../lib/core.js";
 import { compareDesignWithProgress } from "../../lib/design.js";
 import { sentence } from "../../lib/messages.js";
 import { answerTwins } from "../../lib/scenarios.js";
@@ -27,7 +28,7 @@ type Options = OutputOptions & RuleFlags & VersionFlag & { failOn?: string[] };
 export function twinCommand(): Command {
   return new Command("twin")
     .summary(sentence("help-twin"))
-    .description(sentence("help-twin-details"))
+    .description(sentence("help-twin-details", { proposals: core().proposals() }))
     .argument("<file>", sentence("help-twin-file"))
     .addOption(versionOption())
     .addOption(ruleOption())

@@ -46,7 +46,7 @@ use orrery_model::base::names::split_number;
 use orrery_model::base::time::Millis;
 use orrery_model::kaas::command::Setup;
 use orrery_model::kafka::cluster as kafka;
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Rules;
 use orrery_model::sim::System;
 use serde::{Deserialize, Serialize};
 

@@ -2,8 +2,9 @@
 
 use orrery_model::assignor::Assignor;
 use orrery_model::base::messages::Message;
-use orrery_model::protocol::design::{Choice, proposed_variants};
-use orrery_model::protocol::rules::{Rules, explored_variants};
+use orrery_model::protocol::design::{
+    Choice, Rules, explored_variants, find_rule, proposed_variants,
+};
 use serde::Serialize;
 
 use super::Flavor;
@@ -118,10 +119,11 @@ impl Comparison {
     }
 }
 
-/// The name of a variant that is not kaas' own.
+/// The name of a variant, or its id if the rule does not have it.
 #[must_use]
 pub fn variant_name(rule: &str, variant: &str) -> Message {
-    Message::new(keys::VARIANT_NAME).with("variant", format!("{rule}-{variant}"))
+    let name = find_rule(rule).and_then(|own| own.name_of(variant));
+    name.unwrap_or_else(|| Message::new(keys::WALKTHROUGH_SYSTEM).with("name", variant))
 }
 
 /// The name of a variant, after what kind of change it is.

@@ -7,7 +7,7 @@ use orrery_model::base::json::{self, Json, Kind};
 use orrery_model::base::time::Millis;
 use orrery_model::kaas::command::{Clock, Config, Start};
 use orrery_model::protocol::Elections;
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Rules;
 use orrery_model::protocol::version::Version;
 use serde::Serialize;
 use serde_json::{Map, Value, json};

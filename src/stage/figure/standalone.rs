@@ -11,8 +11,8 @@ use orrery_model::base::error::ModelError;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 use orrery_model::client::ImpactTotals;
+use orrery_model::protocol::design::Rules;
 use orrery_model::protocol::event::{Event, EventKind};
-use orrery_model::protocol::rules::Rules;
 use orrery_scenario::{Playback, Scenario, variant_name};
 use orrery_session::{Headline, Job, Scene, Session, status};
 

@@ -3,8 +3,7 @@
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
 use orrery_model::kaas::command::Config;
-use orrery_model::protocol::design::{all_rules, find_rule};
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::{Rules, all_rules, find_rule};
 use orrery_model::protocol::version::Version;
 use orrery_scenario::{design_title, variant_name};
 

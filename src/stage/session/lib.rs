@@ -75,7 +75,7 @@ pub mod keys {
 use std::sync::{Arc, OnceLock};
 
 use orrery_model::base::time::Millis;
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Rules;
 use orrery_scenario::Flavor;
 pub use orrery_scenario::Variation;
 

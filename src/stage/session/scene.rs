@@ -503,11 +503,11 @@ pub(super) fn is_manual_write(event: &Event) -> bool {
 }
 
 /// The broker that serves a slot whose own broker is not alive. There is none under a rule variant
-/// that hashes over the alive brokers only, or that selects a fallback for each group.
+/// that hashes over the alive brokers only, or that selects the fallback in another way.
 fn fallback(view: &View, slot: u32) -> Option<Arc<str>> {
     let brokers = view.brokers();
-    let is_by_id = view.design().fallback == Fallback::ById;
-    if brokers.is_alive(slot) || brokers.slots() != brokers.len() || is_by_id {
+    let is_by_slot = view.design().fallback == Fallback::BySlot;
+    if brokers.is_alive(slot) || brokers.slots() != brokers.len() || !is_by_slot {
         return None;
     }
     brokers.id(brokers.coordinator_of_slot(slot)?).map(Arc::from)

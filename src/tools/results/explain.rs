@@ -19,7 +19,7 @@ use orrery_model::base::messages::{Locale, Message};
 use orrery_model::base::time::WallTime;
 use orrery_model::kaas::ownership::View;
 use orrery_model::kaas::routing::partition_for;
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Rules;
 use orrery_scenario::Flavor;
 use serde::Serialize;
 

@@ -10,7 +10,7 @@ use orrery_model::base::collect::Collect;
 use orrery_model::base::error::ModelError;
 use orrery_model::kaas::assignment::Assignment;
 use orrery_model::kaas::cluster::{Caches, Committer};
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Rules;
 
 use crate::event::{Event, Script};
 use crate::{Measures, Metric, measures};

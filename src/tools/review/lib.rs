@@ -35,7 +35,7 @@ use orrery_model::base::cast::usize_of;
 use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::cluster::ASSIGNMENT;
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Rules;
 use orrery_session::{Edit, Job, Progress, Session, SessionError, TimedDesign};
 use orrery_verify::counterexample::{Counterexample, Searched};
 use orrery_verify::explore::Bounds;

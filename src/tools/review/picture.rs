@@ -5,7 +5,7 @@ use std::sync::Arc;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 use orrery_model::kaas::cluster::Loss;
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Rules;
 use orrery_session::{CausedMove, RiskyMoves};
 use orrery_verify::matrix::Matrix;
 use orrery_verify::offsets::Names;

@@ -12,7 +12,7 @@ use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 use orrery_model::kaas::movement::Handover;
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Rules;
 use orrery_session::{Session, SessionError, TimedDesign};
 
 use crate::generated::GENERATED_GROUPS;

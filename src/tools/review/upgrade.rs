@@ -6,7 +6,7 @@ use std::sync::Arc;
 use orrery_model::base::cast::u32_of;
 use orrery_model::kaas::assignment::{Assignment, Health};
 use orrery_model::kaas::ownership::View;
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Rules;
 
 /// How many of the groups get two different coordinators at some point of a rolling upgrade.
 ///

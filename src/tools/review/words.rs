@@ -6,8 +6,7 @@ use orrery_measure::answer::{Amount, Tone};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::sort::Sort;
-use orrery_model::protocol::design::{CommitCheck, Fallback};
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::{CommitCheck, Fallback, Rules};
 use orrery_model::protocol::version::Version;
 use orrery_scenario::overridden_rules;
 use orrery_session::{DesignChange, TimedDesign};
@@ -252,7 +251,7 @@ impl Review {
         let limits = [
             (keys::REVIEW_LIMIT_READS, proposals.reads_more()),
             (keys::REVIEW_LIMIT_COMMIT_SYNC, proposals.commit_check == CommitCheck::Member),
-            (keys::REVIEW_LIMIT_UNLISTED, proposals.fallback == Fallback::ById),
+            (keys::REVIEW_LIMIT_UNLISTED, proposals.fallback != Fallback::BySlot),
             (keys::REVIEW_LIMIT_TIMERS, design.intervals != TimedDesign::default().intervals),
             (keys::REVIEW_LIMIT_STARTUP, changes_startup(design.design)),
             (keys::REVIEW_LIMIT_SNAPSHOT, self.is_snapshot()),

@@ -7,7 +7,7 @@ use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::sort::Sort;
 use orrery_model::kaas::cluster::Cluster;
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Rules;
 use orrery_scenario as scenario;
 use orrery_scenario::{Action, ParseOptions, Scenario, StateQuery, with_design};
 

@@ -5,7 +5,7 @@
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Message, grouped};
 use orrery_model::base::sort::Sort;
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Rules;
 
 use crate::explore::{Report, variants};
 use crate::keys;

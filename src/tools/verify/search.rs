@@ -1,7 +1,7 @@
 //! Either search, in slices of similar length, as the page and the command run them.
 
 use orrery_model::base::messages::Message;
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Rules;
 use orrery_scenario::RunError;
 
 use crate::counterexample::Searched;

@@ -1,7 +1,7 @@
 //! An order of events as a figure shows it: a lane for each party, and a row for each event.
 
 use orrery_model::base::messages::Message;
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Rules;
 use orrery_scenario::variant_name;
 
 use crate::keys;

@@ -10,12 +10,6 @@ import { vocabulary } from "../../support/node/vocabulary.mjs";
 
 const read = (path) => readFileSync(join(tests, "..", path), "utf8");
 
-test("types.d.ts lists each rule's default variant first", () => {
-  // The compiler ignores the order of a union, but the documentation of RuleVariants relies on it.
-  const types = read("npm/types.d.ts");
-  for (const [rule, [first]] of Object.entries(vocabulary.ruleVariants)) assert.ok(types.includes(`${rule}?: "${first}"`), rule);
-});
-
 test("package.ftl has exactly the messages that the package uses", () => {
   const defined = read("npm/shared/messages/en/package.ftl").match(/^[a-z0-9-]+(?= =)/gm);
   const files = readdirSync(join(tests, "../npm/lib")).map((name) => `npm/lib/${name}`);

@@ -82,13 +82,11 @@ test("a comparison with a gate may be of either system", () => {
 });
 
 test("the unions that are written by hand have exactly the core's values", () => {
-  const { assignors, ruleVariants, variants } = vocabulary;
+  const { assignors, variants } = vocabulary;
   assertCompiles([
     isUnion(variants.event.map(camel), "api.What"),
     isUnion(variants.cause.map(camel), 'api.Cause["cause"]'),
     isUnion(assignors, "api.Assignor"),
-    isUnion(Object.keys(ruleVariants), "keyof api.RuleVariants"),
-    ...Object.entries(ruleVariants).map(([rule, names]) => isUnion(names, `api.RuleVariants["${rule}"]`)),
   ]);
 });
 

@@ -1,7 +1,7 @@
 //! The link from a risk to offsets to the order of events that loses them.
 
 use orrery_measure::answer::Answer;
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Rules;
 use orrery_model::protocol::version::{Behaviour, Version};
 use orrery_review::Picture;
 use orrery_session::RiskyMoves;

@@ -138,11 +138,7 @@ help-twin-details =
     Runs a scenario in both systems, counts the responses that clients receive, and marks each difference as by design or a defect. In Kafka, a dead broker is replaced after 9 seconds unless it is back by then.
 
     With --rule, it compares kaas with that design instead, on the cluster of a scenario or of a volume snapshot. It simulates crashes, a rolling restart and scaling, searches for broken guarantees, and checks the upgrade itself. --all adds the costs and the counterexamples. These changes are proposals, except that kaas has adopted offsetsLoad=if-uncached:
-      offsetsLoad=if-uncached|after-move|always
-      commitCheck=member
-      failoverPin=fallback
-      fallback=by-id
-      placement=rendezvous
+    { $proposals }
 
     Exit codes: 0 success, 1 the design is worse (with --fail-on), 2 bad input, no equivalent scenario or a gate that cannot tell, 3 limit reached.
 

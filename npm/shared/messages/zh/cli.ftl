@@ -144,11 +144,7 @@ help-twin-details =
     在两个系统中运行场景，统计客户端收到的响应， 并标明每项差异是设计使然还是缺陷。 在 Kafka 中，宕机的 broker 若 9 秒内未恢复即被接替。
 
     带 --rule 时，改为在场景或卷快照的集群上将该设计与 kaas 对比： 模拟崩溃、滚动重启和扩缩容，搜索被打破的保证，并检查升级过程本身。 --all 会附上代价和反例。 以下改动都是提案，只有 offsetsLoad=if-uncached 已被 kaas 采纳：
-      offsetsLoad=if-uncached|after-move|always
-      commitCheck=member
-      failoverPin=fallback
-      fallback=by-id
-      placement=rendezvous
+    { $proposals }
 
     退出码：0 成功，1 设计更差（使用 --fail-on 时），2 输入有误、没有对应场景或无法判定，3 达到上限。
 

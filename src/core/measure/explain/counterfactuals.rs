@@ -9,7 +9,7 @@ use orrery_model::kaas::assignment::{Assignment, BrokerRow, GroupEntry, Health};
 use orrery_model::kaas::controller::{Inputs, recompute};
 use orrery_model::kaas::ownership::View;
 use orrery_model::localize_fields;
-use orrery_model::protocol::rules::{ListedBrokers, Rules};
+use orrery_model::protocol::design::{ListedBrokers, Rules};
 use serde::Serialize;
 
 use crate::keys;

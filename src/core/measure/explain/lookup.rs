@@ -5,8 +5,8 @@ use orrery_model::base::messages::Message;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::ownership::{Ownership, Tier, View};
 use orrery_model::localize_fields;
-use orrery_model::protocol::design::Fallback;
-use orrery_model::protocol::rules::{Divisor, RuleId};
+use orrery_model::protocol::design::Divisor;
+use orrery_model::protocol::rules::RuleId;
 use serde::{Serialize, Serializer, ser::SerializeStruct};
 
 use crate::keys;
@@ -184,15 +184,13 @@ fn hash_steps(view: &View, group: &str) -> Vec<Step> {
     let alternate = route.alternate.zip(route.coordinator.and_then(|index| brokers.id(index)));
     let (message, finding) = match alternate {
         Some((index, broker)) => (
-            match view.design().fallback {
-                Fallback::BySlot => Message::new(keys::EXPLAIN_ALTERNATE).with("slot", slot),
-                Fallback::ById => {
-                    Message::new(keys::EXPLAIN_ALTERNATE_BY_ID).with("hash", route.hash)
-                }
-            }
-            .with("alive", u32_of(brokers.alive().len()))
-            .with("index", index)
-            .with("broker", broker),
+            Message::new(keys::EXPLAIN_ALTERNATE)
+                .with("rule", view.design().fallback.as_str())
+                .with("slot", slot)
+                .with("hash", route.hash)
+                .with("alive", u32_of(brokers.alive().len()))
+                .with("index", index)
+                .with("broker", broker),
             StepDetail::Alternate { slot, strip: BrokerChoice::of(view, false, index) },
         ),
         None => (Message::new(keys::EXPLAIN_NOBODY_ALIVE), StepDetail::NoBrokerAlive),

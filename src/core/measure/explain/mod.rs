@@ -8,7 +8,7 @@ use orrery_model::base::limits::COUNTERFACTUAL_BROKERS_MAX;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::ownership::{Tier, View};
 use orrery_model::localize_fields;
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Rules;
 use serde::Serialize;
 
 pub use self::counterfactuals::{Change, Counterfactual, counterfactual};

@@ -2,7 +2,7 @@
 
 use orrery_model::kaas::assignment::{BrokerRow, GroupEntry, Health};
 use orrery_model::kaas::ownership::View;
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Rules;
 
 use super::counterfactuals::{Change, candidates, coordinator_after, coordinator_under};
 

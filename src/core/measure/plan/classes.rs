@@ -17,7 +17,7 @@ use orrery_model::base::sort::Sort;
 use orrery_model::kaas::assignment::{Assignment, GroupEntry, Health};
 use orrery_model::kaas::cluster::DEFAULT_BROKERS;
 use orrery_model::kaas::movement::Move;
-use orrery_model::protocol::rules::{Divisor, ListedBrokers, Rules};
+use orrery_model::protocol::design::{Divisor, ListedBrokers, Rules};
 use orrery_model::protocol::version::Version;
 
 use super::impact::GroupCount;

@@ -8,7 +8,7 @@ use orrery_model::base::error::ModelError;
 use orrery_model::kaas::cluster::{Caches, Cluster, Committer};
 use orrery_model::kaas::movement::Move;
 use orrery_model::kaas::ownership::View;
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Rules;
 use orrery_model::sim::{Progress, Uninterrupted, complete};
 
 use super::classes::{GroupClasses, Groups};

@@ -58,7 +58,7 @@ pub enum Change {
     },
     /// All brokers switch to another variant of a rule.
     Rule {
-        /// A key of a scenario's `rules`, such as one of [`RULES`](orrery_model::protocol::rules::RULES).
+        /// A key of a scenario's `rules`, such as one of [`RULES`](orrery_model::protocol::design::RULES).
         rule: &'static str,
         /// One of its variants.
         variant: &'static str,

@@ -16,7 +16,7 @@ use orrery_model::kaas::command::{Command, Setup};
 use orrery_model::kaas::movement::{self, Move};
 use orrery_model::kaas::ownership::{Tier, View};
 use orrery_model::protocol::api::node_id;
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Rules;
 use orrery_model::protocol::version::Behaviour;
 use orrery_model::sim::Progress;
 

@@ -12,7 +12,7 @@ use super::markers::{QUEUE, name_hash};
 use super::rules;
 use super::transaction_files::{Marker, Transaction, grouped, places};
 use super::transactions::{OpenSlot, TxnError};
-use crate::protocol::rules::Rules;
+use crate::protocol::design::Rules;
 use crate::protocol::version::Behaviour;
 
 /// The time after which a marker without an acknowledgement is queued again.

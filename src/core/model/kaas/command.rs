@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use crate::base::time::Millis;
 use crate::kaas::routing::TXN_SLOTS;
 use crate::protocol::Elections;
-use crate::protocol::rules::Rules;
+use crate::protocol::design::Rules;
 
 /// The initial state of a cluster. The defaults match the scenario format.
 #[derive(Clone, Debug, Default, PartialEq)]

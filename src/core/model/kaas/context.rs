@@ -12,9 +12,10 @@ use crate::base::messages::Arg;
 use crate::base::time::TimerId;
 use crate::protocol::Timer;
 use crate::protocol::api::Response;
+use crate::protocol::design::Rules;
 use crate::protocol::event::EventKind;
 use crate::protocol::handler::{CorrelationId, InboundRequest};
-use crate::protocol::rules::{RuleRef, Rules};
+use crate::protocol::rules::RuleRef;
 use crate::protocol::version::Behaviour;
 
 /// A timer of a broker.

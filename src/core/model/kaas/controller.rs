@@ -13,9 +13,9 @@ use serde::Serialize;
 use crate::kaas::assignment::{Assignment, BrokerRow, GroupEntry, Health, PartitionEntry};
 use crate::kaas::coordinator::Broker;
 use crate::kaas::routing::Brokers;
-use crate::protocol::design::FailoverPin;
+use crate::protocol::design::{FailoverPin, FirstEntry, ListedBrokers, RetireEntry, Rules};
 use crate::protocol::event::EventKind;
-use crate::protocol::rules::{FirstEntry, ListedBrokers, RetireEntry, RuleId, Rules};
+use crate::protocol::rules::RuleId;
 
 /// The controller's view of the brokers.
 #[derive(Clone, Copy, Debug)]

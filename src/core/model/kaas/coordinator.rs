@@ -12,8 +12,8 @@ use crate::kaas::group::Group;
 use crate::kaas::offset_store::OffsetStore;
 use crate::kaas::ownership::View;
 use crate::kaas::transactions::ProducerIdBlock;
+use crate::protocol::design::ReadFilter;
 use crate::protocol::event::RejectionReason;
-use crate::protocol::rules::ReadFilter;
 
 /// A registered or running broker.
 #[derive(Clone, Debug, BorshSerialize, BorshDeserialize)]

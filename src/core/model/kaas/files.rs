@@ -14,7 +14,7 @@ use crate::kaas::assignment::Assignment;
 use crate::kaas::file_names::{NAME_MAX, OFFSETS};
 use crate::kaas::lost_offsets::LostOffsets;
 use crate::kaas::ownership::View;
-use crate::protocol::rules::Rules;
+use crate::protocol::design::Rules;
 use crate::protocol::version::Version;
 
 /// Path of the assignment below `__cluster`.

@@ -284,7 +284,7 @@ fn unavailability(view: &View, broker: &str) -> Option<&'static str> {
 mod tests {
     use super::*;
     use crate::kaas::assignment::{Assignment, BrokerRow, GroupEntry};
-    use crate::protocol::rules::{Divisor, OwnershipCheck, Rules};
+    use crate::protocol::design::{Divisor, OwnershipCheck, Rules};
 
     #[test]
     fn reason_for_a_group_without_previous_coordinator() {

@@ -17,8 +17,7 @@ use crate::base::collect::{Collect, grouped};
 use crate::base::lookup::Lookup;
 use crate::kaas::assignment::{Assignment, GroupEntry, Health};
 use crate::kaas::routing::{Brokers, Route};
-use crate::protocol::design::Placement;
-use crate::protocol::rules::{OwnershipCheck, Rules};
+use crate::protocol::design::{OwnershipCheck, Placement, Rules};
 
 /// How the coordinator was determined.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::VariantNames, Serialize)]

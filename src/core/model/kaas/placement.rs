@@ -395,7 +395,7 @@ mod tests {
     use proptest::prelude::*;
 
     use super::*;
-    use crate::protocol::rules::Divisor;
+    use crate::protocol::design::Divisor;
 
     proptest! {
         #![proptest_config(orrery_testing::random::property(256))]

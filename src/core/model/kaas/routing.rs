@@ -22,8 +22,7 @@ use crate::base::cast::{u32_of, usize_of};
 use crate::base::hash::{fnv1a_32, rendezvous_weight};
 use crate::base::sort::Sort;
 use crate::kaas::assignment::{BrokerRow, Health};
-use crate::protocol::design::{Fallback, Placement};
-use crate::protocol::rules::{Divisor, Rules};
+use crate::protocol::design::{Divisor, Fallback, Placement, Rules};
 
 pub use crate::protocol::api::offsets_topic::{OFFSETS_PARTITIONS, partition_for};
 
@@ -127,21 +126,29 @@ impl Brokers {
     #[inline]
     pub(crate) fn route_group(&self, group: &str, rules: Rules) -> Route {
         let route = self.route(group);
-        match (rules.placement, rules.fallback) {
-            (Placement::Modulo, Fallback::BySlot) => route,
-            (Placement::Modulo, Fallback::ById) => {
-                let by_id = route.hash.checked_rem(u32_of(self.alive.len()));
-                let alternate = route.alternate.and(by_id);
+        match rules.placement {
+            Placement::Modulo if let (Some(slot), Some(_)) = (route.slot, route.alternate) => {
+                let alternate = self.fallback(rules.fallback, route.hash, slot);
                 let fallback = alternate.and_then(|position| self.alive.get(usize_of(position)));
-                Route { alternate, coordinator: fallback.copied().or(route.coordinator), ..route }
+                Route { alternate, coordinator: fallback.copied(), ..route }
             }
-            (Placement::Rendezvous, _) => Route {
+            Placement::Modulo => route,
+            Placement::Rendezvous => Route {
                 hash: route.hash,
                 slot: None,
                 preferred: self.highest_score(group, 0..self.len()),
                 alternate: None,
                 coordinator: self.rendezvous(group),
             },
+        }
+    }
+
+    /// The position in [`Self::alive`] of the broker that takes a group whose slot's broker is down.
+    fn fallback(&self, rule: Fallback, hash: u32, slot: u32) -> Option<u32> {
+        let alive = u32_of(self.alive.len());
+        match rule {
+            Fallback::BySlot => slot.checked_rem(alive),
+            Fallback::ById => hash.checked_rem(alive),
         }
     }
 

@@ -6,7 +6,7 @@
 use std::sync::Arc;
 
 use crate::kaas::ownership::View;
-use crate::protocol::rules::{OwnershipCheck, Rules, Sweep};
+use crate::protocol::design::{OwnershipCheck, Rules, Sweep};
 
 /// The result of a sweep. Losses are applied before gains.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use orrery_model::kaas::assignment::{Assignment, GroupEntry};
 use orrery_model::kaas::controller::{Inputs, recompute, rows};
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Rules;
 use serde::Deserialize;
 
 #[test]

@@ -12,9 +12,9 @@ use orrery_model::protocol::api::{
     JoinGroup, LeaveGroup, ListGroups, OffsetCommit, OffsetDelete, OffsetFetch, Producer, Protocol,
     Request, Response, SyncGroup, Topic, TxnOffsetCommit,
 };
+use orrery_model::protocol::design::RULES;
 use orrery_model::protocol::event::EventKind;
 use orrery_model::protocol::handler::RequestEnvelope;
-use orrery_model::protocol::rules::RULES;
 use orrery_testing::Tally;
 use orrery_testing::random::{Random, every_seed};
 use strum::VariantArray;

@@ -21,6 +21,7 @@ mod cluster_runs;
 mod consumer_groups;
 mod controller;
 mod coordination;
+mod design;
 mod elections;
 mod engine;
 mod impact;

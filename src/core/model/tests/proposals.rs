@@ -1,7 +1,7 @@
 //! The proposed rules of placement, beside what kaas 44f5471 did when it was patched with them.
 
 use orrery_model::kaas::ownership::View;
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Rules;
 use orrery_scenario::Interpreter;
 
 const GROUPS: usize = 3_000;

@@ -7,7 +7,7 @@ use orrery_model::base::hash::{fnv1a_32, java_hash_code, rendezvous_weight};
 use orrery_model::kaas::routing::{
     Brokers, OFFSETS_PARTITIONS, TXN_SLOTS, partition_for, txn_slot,
 };
-use orrery_model::protocol::rules::Divisor;
+use orrery_model::protocol::design::Divisor;
 use serde::Deserialize;
 
 #[test]

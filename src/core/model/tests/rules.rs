@@ -2,7 +2,7 @@
 //!
 //! `cargo xtask bless` regenerates the table in `docs/RULES.md`.
 
-use orrery_model::protocol::rules::RULES;
+use orrery_model::protocol::design::RULES;
 use orrery_scenario::{self as scenario, Outcome, Scenario};
 use orrery_testing as support;
 use support::{files, golden_table, parse, read, stem, tests};

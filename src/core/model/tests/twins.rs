@@ -13,8 +13,8 @@ use orrery_model::protocol::api::{
     ListGroups, OffsetCommit, OffsetDelete, OffsetFetch, Protocol, Request, Response, SyncGroup,
     Topic,
 };
+use orrery_model::protocol::design::Rules;
 use orrery_model::protocol::handler::{RequestEnvelope, ResponseEnvelope};
-use orrery_model::protocol::rules::Rules;
 use orrery_model::protocol::version::Version;
 use orrery_testing::Tally;
 use orrery_testing::random::{Random, every_seed};

@@ -12,7 +12,7 @@ use orrery_model::kaas::command::{Clock, Setup, Start};
 use orrery_model::kafka::cluster as kafka;
 use orrery_model::kafka::config::SettingValue;
 use orrery_model::protocol::Elections;
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Rules;
 use orrery_model::protocol::version::Version;
 use serde::Deserialize;
 use serde::de::IgnoredAny;

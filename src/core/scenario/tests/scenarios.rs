@@ -1,7 +1,7 @@
 //! Reading, writing, running and recording scenarios.
 
 use orrery_model::kaas::command::{Apply, ApplyWord, Command};
-use orrery_model::protocol::rules::RULES;
+use orrery_model::protocol::design::RULES;
 use orrery_scenario::{self as scenario, Action, Flavor, Outcome, ParseOptions, Scenario, Step};
 use orrery_testing as support;
 use serde_json::json;

@@ -8,8 +8,8 @@ use orrery_model::base::names::shown;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::ownership::{Ownership, Tier, View};
 use orrery_model::kaas::routing;
+use orrery_model::protocol::design::Divisor;
 use orrery_model::protocol::event::{Event, EventKind};
-use orrery_model::protocol::rules::Divisor;
 use orrery_session::view::inspect::fallback_rule;
 use orrery_session::{Decider, Scene, broker_order};
 

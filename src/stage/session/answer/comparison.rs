@@ -4,7 +4,7 @@ use orrery_measure::answer::{Answer, Costs, Metric, Side, Tone, Worse, sentence,
 use orrery_measure::experiment::{Column, HARMS, Table, rest};
 use orrery_measure::narrator::{Finding, Narration, narrate};
 use orrery_model::base::messages::Message;
-use orrery_model::protocol::design::DesignRule;
+use orrery_model::protocol::design::{DesignRule, Topic, find_rule, topic_of};
 use orrery_scenario::{Flavor, variant_name};
 
 use super::brief::Brief;
@@ -81,17 +81,15 @@ impl Account {
 }
 
 /// What a design rule prevents.
-const fn prevented_by(rule: DesignRule) -> &'static [Metric] {
-    use DesignRule::*;
-    match rule {
-        Sweep => &[Metric::StaleGroups],
-        OwnershipCheck => &[Metric::DroppedGroups, Metric::WaitingConsumers],
-        ReadFilter => &[Metric::ListedStaleGroups],
-        Bootstrap => &[Metric::WaitingConsumers],
-        OffsetsLoad | CommitCheck => &[Metric::OffsetsAtRisk],
-        Divisor | ListedBrokers | FirstEntry | RetireEntry | FailoverPin | Fallback | Placement => {
-            &[Metric::Moves]
-        }
+fn prevented_by(rule: &str) -> &'static [Metric] {
+    match (DesignRule::of(rule), topic_of(rule)) {
+        (Some(DesignRule::OwnershipCheck), _) => &[Metric::DroppedGroups, Metric::WaitingConsumers],
+        (Some(DesignRule::ReadFilter), _) => &[Metric::ListedStaleGroups],
+        (_, Some(Topic::Memory)) => &[Metric::StaleGroups],
+        (_, Some(Topic::Startup)) => &[Metric::WaitingConsumers],
+        (_, Some(Topic::Offsets)) => &[Metric::OffsetsAtRisk],
+        (_, Some(Topic::Placement)) => &[Metric::Moves],
+        (_, None) => &[],
     }
 }
 
@@ -210,8 +208,7 @@ fn all_down(runs: &[Compared<'_>]) -> Option<Message> {
 fn metrics(runs: &[Compared<'_>], variants: &[(&str, &str)]) -> Vec<Metric> {
     let (lasting, passing): (Vec<_>, Vec<_>) =
         HARMS.into_iter().partition(|harm| harm.is_lasting());
-    let expected =
-        variants.iter().filter_map(|(rule, _)| DesignRule::of(rule)).flat_map(prevented_by);
+    let expected = variants.iter().flat_map(|(rule, _)| prevented_by(rule));
     let mut all = Vec::from_iter(lasting.into_iter().chain(expected.copied()));
     // Two systems place groups differently in any case, and so do two clusters with other groups.
     let groups =
@@ -274,16 +271,16 @@ pub(super) fn compare(runs: &[Compared<'_>], subject: Option<Message>) -> Accoun
         answer.tone = if obstacle.is_some() { Tone::Warning } else { Tone::Neutral };
     }
     let is_its_purpose = |(rule, _): &&(&str, &str)| {
-        let purposes = DesignRule::of(rule).map_or(&[][..], prevented_by);
+        let purposes = prevented_by(rule);
         variants.len() == 1 || narration.finding.is_some_and(|own| purposes.contains(&own.metric))
     };
-    let of_rule = variants.iter().find(is_its_purpose).map(|(rule, variant)| {
-        let effect = Message::new(keys::CONTRAST_WHY).with("variant", format!("{rule}-{variant}"));
+    let of_rule = variants.iter().find(is_its_purpose).and_then(|(rule, variant)| {
+        let effect = find_rule(rule)?.effect_of(variant)?;
         // The sentence before it is then about the run without the rule.
-        match narration.finding.map(|own| own.metric) {
+        Some(match narration.finding.map(|own| own.metric) {
             Some(Metric::GroupsWithLostOffsets) => title(variant_name(rule, variant), effect),
             _ => effect,
-        }
+        })
     });
     // Runs that do not differ have the same harm, for the same reason.
     let shared =

@@ -9,7 +9,7 @@ use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::{first_few, shown};
 use orrery_model::kaas::cluster::Loss;
 use orrery_model::protocol::api::{ApiKey, ErrorCode};
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Rules;
 use orrery_scenario::Flavor;
 
 use super::harms::Harms;

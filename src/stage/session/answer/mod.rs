@@ -36,7 +36,7 @@ use orrery_measure::experiment::Column;
 use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::cluster::Loss;
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Rules;
 use orrery_scenario::Flavor;
 
 use self::limit::Limit;

@@ -12,7 +12,7 @@ use orrery_model::base::names::shown;
 use orrery_model::base::time::Millis;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::cluster::Loss;
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Rules;
 use orrery_scenario::Flavor;
 
 use super::culprit::Suspect;

@@ -6,8 +6,8 @@ use std::ops::Range;
 
 use orrery_model::base::cast::{u32_of, usize_of};
 use orrery_model::base::sort::Sort;
+use orrery_model::protocol::design::Sweep;
 use orrery_model::protocol::event::{Event, EventKind};
-use orrery_model::protocol::rules::Sweep;
 use orrery_scenario::Playback;
 
 use super::derive::{Chain, Window, is_after_others};

@@ -2,7 +2,7 @@
 
 use orrery_measure::answer::{Answer, Worse, value};
 use orrery_model::base::messages::Locale;
-use orrery_model::protocol::rules::faulty_variants;
+use orrery_model::protocol::design::faulty_variants;
 use orrery_session::Variation;
 
 use crate::support::*;

@@ -2,8 +2,8 @@
 
 use orrery_measure::answer::value;
 use orrery_model::client::State;
+use orrery_model::protocol::design::faulty_variants;
 use orrery_model::protocol::event::EventKind;
-use orrery_model::protocol::rules::faulty_variants;
 use orrery_session::Variation;
 use orrery_testing::random::{Random, every_seed};
 

@@ -2,8 +2,8 @@
 
 use orrery_model::client::Pause;
 use orrery_model::protocol::api::{ApiKey, ErrorCode};
+use orrery_model::protocol::design::RULES;
 use orrery_model::protocol::event::{Event, EventKind};
-use orrery_model::protocol::rules::RULES;
 use orrery_scenario::{Playback, Stride};
 use orrery_testing::random::{Random, every_seed};
 use orrery_testing::{Tally, files, parse};

@@ -24,7 +24,7 @@ use orrery_model::base::collect::Collect;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::WallTime;
 use orrery_model::kaas::ownership::View;
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Rules;
 
 use crate::evidence::changes::history::OffsetHistory;
 use crate::evidence::changes::tables::TableChanges;

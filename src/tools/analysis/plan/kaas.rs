@@ -8,7 +8,7 @@ use orrery_measure::plan::play::{play, simulate};
 use orrery_measure::plan::{Active, Change, Consumers, Plan, ShutdownMode, impact};
 use orrery_model::base::error::ModelError;
 use orrery_model::base::messages::Message;
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Rules;
 use orrery_model::protocol::version::Behaviour;
 use orrery_model::sim::{Progress, Uninterrupted, complete};
 

@@ -26,7 +26,7 @@ mod written;
 use orrery_measure::plan::{Active, Change, Consumers};
 use orrery_model::base::error::ModelError;
 use orrery_model::localize_fields;
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Rules;
 
 use crate::ignore::Ignore;
 

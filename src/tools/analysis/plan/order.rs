@@ -11,7 +11,7 @@ use orrery_model::base::messages::Message;
 use orrery_model::base::sort::Sort;
 use orrery_model::kaas::assignment::{Assignment, Health};
 use orrery_model::localize_fields;
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Rules;
 use orrery_model::sim::Progress;
 use serde::Serialize;
 

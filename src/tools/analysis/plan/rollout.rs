@@ -14,7 +14,7 @@ use orrery_model::base::error::ModelError;
 use orrery_model::base::messages::Message;
 use orrery_model::base::sort::Sort;
 use orrery_model::localize_fields;
-use orrery_model::protocol::rules::{Rules, faulty_variants};
+use orrery_model::protocol::design::{Rules, faulty_variants};
 use orrery_model::sim::{Progress, Uninterrupted, complete};
 use serde::Serialize;
 use std::borrow::Cow;
@@ -100,7 +100,7 @@ impl Rollout {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "WrongPlan"))]
 pub struct VariantOutcome {
-    /// One of [`RULES`](orrery_model::protocol::rules::RULES).
+    /// One of [`RULES`](orrery_model::protocol::design::RULES).
     pub rule: &'static str,
     /// Its variant.
     pub variant: &'static str,

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use orrery_analysis::plan::{PlanOptions, PlanStart, plan};
 use orrery_measure::plan::{AllKeyword, BrokerSelection, Change, Plan, ShutdownMode, Start};
 use orrery_model::kaas::assignment::{Assignment, BrokerRow, Health};
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Rules;
 use orrery_model::protocol::version::Version;
 
 #[test]

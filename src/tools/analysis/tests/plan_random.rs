@@ -12,7 +12,7 @@ use orrery_measure::plan::{
 };
 use orrery_model::kaas::assignment::{Assignment, BrokerRow, GroupEntry, Health};
 use orrery_model::kaas::movement::Move;
-use orrery_model::protocol::rules::RULES;
+use orrery_model::protocol::design::RULES;
 use orrery_testing::Tally;
 use orrery_testing::random::{Random, every_seed};
 use strum::VariantArray;

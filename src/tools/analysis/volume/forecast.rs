@@ -11,7 +11,7 @@ use orrery_model::kaas::assignment::{Assignment, Health};
 use orrery_model::kaas::controller::{Inputs, recompute, rows};
 use orrery_model::kaas::movement::{Move, moves};
 use orrery_model::kaas::ownership::View;
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Rules;
 
 use super::Problem;
 use crate::detectors::kaas::counts::distinct_brokers;

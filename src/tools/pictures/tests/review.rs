@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use orrery_figure::Frame;
 use orrery_model::base::messages::Locale;
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Rules;
 use orrery_pictures::review;
 use orrery_pictures::walkthrough::{review_slides, show_all};
 use orrery_review::{Picture, Population, Review, Shares};

@@ -6,7 +6,7 @@ use orrery_measure::answer::{sentence, value};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Locale, Message};
 use orrery_model::base::names::shown;
-use orrery_model::protocol::design::{DesignRule, all_rules};
+use orrery_model::protocol::design::{self, all_rules};
 use orrery_scenario::walkthrough::FigureKind;
 use orrery_session::{Account, Session};
 
@@ -172,13 +172,11 @@ impl ShownStep {
     fn compared_rule(&self) -> Option<Message> {
         let [own, other] = self.pair()?.map(Session::design);
         let rule = all_rules().find(|rule| own.get(rule.id) != other.get(rule.id))?;
-        use DesignRule::*;
-        Some(Message::new(match DesignRule::of(rule.id)? {
-            Sweep | OwnershipCheck | ReadFilter => keys::SLIDE_SWEEP,
-            OffsetsLoad | CommitCheck => keys::SLIDE_OFFSETS,
-            Bootstrap => return None,
-            Divisor | ListedBrokers | FirstEntry | RetireEntry | FailoverPin | Fallback
-            | Placement => keys::SLIDE_HASH,
+        Some(Message::new(match rule.topic {
+            design::Topic::Memory => keys::SLIDE_SWEEP,
+            design::Topic::Offsets => keys::SLIDE_OFFSETS,
+            design::Topic::Placement => keys::SLIDE_HASH,
+            design::Topic::Startup => return None,
         }))
     }
 

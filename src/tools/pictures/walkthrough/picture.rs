@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use orrery_model::base::messages::{Locale, Message};
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Rules;
 use orrery_model::protocol::version::Version;
 use orrery_review::{Comparison, Line, Picture, Population, Shares};
 use orrery_scenario::walkthrough::{Step, Text};

@@ -5,8 +5,7 @@
 use std::sync::LazyLock;
 
 use orrery_model::base::messages::Locale;
-use orrery_model::protocol::design::proposed_variants;
-use orrery_model::protocol::rules::faulty_variants;
+use orrery_model::protocol::design::{faulty_variants, proposed_variants};
 use orrery_review::{
     Comparison, Event, Metric, Picture, Population, Review, Row, Shares, Side, Trend,
 };

@@ -17,7 +17,7 @@ use orrery_model::base::json::Json;
 use orrery_model::base::lookup::Lookup;
 use orrery_model::base::messages::Message;
 use orrery_model::localize_fields;
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Rules;
 use orrery_scenario as scenario;
 use orrery_scenario::written::WrittenStep;
 use orrery_scenario::{Outcome, ParseOptions};
@@ -26,7 +26,7 @@ use serde::Serialize;
 use super::model::{RuleTable, Transition};
 use crate::invariant::{INVARIANTS, Invariant};
 
-pub use orrery_model::protocol::rules::explored_variants as variants;
+pub use orrery_model::protocol::design::explored_variants as variants;
 
 pub use two_searches::TwoSearches;
 pub use walk::Walk;

@@ -1,7 +1,7 @@
 //! A search within bounds, and a small one to any depth that finds the counterexamples beyond them.
 
 use orrery_model::base::error::ModelError;
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Rules;
 
 use super::{Bounds, Explorer, Report};
 use crate::search::Subject;

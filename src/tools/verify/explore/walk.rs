@@ -2,7 +2,7 @@
 
 use orrery_model::base::cast::{u32_of, usize_of};
 use orrery_model::kaas::assignment::Health;
-use orrery_model::protocol::rules::ListedBrokers;
+use orrery_model::protocol::design::ListedBrokers;
 use orrery_scenario::written::WrittenStep;
 use orrery_scenario::{self as scenario, ParseOptions, Scenario, ScenarioError};
 

@@ -11,8 +11,7 @@ use orrery_model::base::cast::usize_of;
 use orrery_model::base::error::ModelError;
 use orrery_model::base::limits::within;
 use orrery_model::kaas::assignment::Health;
-use orrery_model::protocol::design::FailoverPin;
-use orrery_model::protocol::rules::{Rules, Sweep};
+use orrery_model::protocol::design::{FailoverPin, Rules, Sweep};
 
 use self::table::{BrokerBehavior, GROUPS, GROUPS_MAX, GroupOwnership};
 

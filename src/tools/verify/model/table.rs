@@ -16,7 +16,7 @@ use orrery_model::kaas::controller::{self, Inputs};
 use orrery_model::kaas::coordinator::Broker;
 use orrery_model::kaas::ownership::View;
 use orrery_model::kaas::sweep;
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Rules;
 
 /// Rule results, indexed by encoded assignment.
 ///

@@ -21,7 +21,7 @@ use orrery_model::base::lookup::Lookup;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
 use orrery_model::protocol::api::Response;
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Rules;
 use orrery_model::protocol::version::Version;
 use orrery_model::sim::{Command, Simulation};
 use orrery_scenario::value::{array, number, object, string, with};

@@ -3,8 +3,9 @@
 use orrery_model::kaas::cluster::Loss;
 use orrery_model::kaas::rules::LOAD_OFFSETS;
 use orrery_model::protocol::api::ErrorCode;
+use orrery_model::protocol::design::Rules;
 use orrery_model::protocol::event::EventKind;
-use orrery_model::protocol::rules::{RuleId, Rules};
+use orrery_model::protocol::rules::RuleId;
 use orrery_scenario::RunError;
 
 use super::event::{BROKERS, Broker, Event, Sender};

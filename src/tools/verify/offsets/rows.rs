@@ -6,7 +6,7 @@ use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::sort::Sort;
 use orrery_model::kaas::cluster::Loss;
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Rules;
 use orrery_scenario::RunError;
 
 use super::event::{BROKERS, Event, FIRST_OFFSET, GROUP};

@@ -5,7 +5,7 @@
 
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::cluster::Loss;
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Rules;
 use orrery_model::protocol::version::Version;
 use orrery_scenario::RunError;
 

@@ -5,8 +5,7 @@
 
 use checker::Checked;
 use orrery_model::kaas::routing::Brokers;
-use orrery_model::protocol::design::OffsetsLoad;
-use orrery_model::protocol::rules::{Rules, Sweep};
+use orrery_model::protocol::design::{OffsetsLoad, Rules, Sweep};
 use orrery_scenario::{self as scenario, Outcome};
 use orrery_testing as support;
 use orrery_verify::explore::{self, Bounds, Explorer, Model, Report, TwoSearches};

@@ -1,6 +1,6 @@
 //! The counts of Verify are those of its cells.
 
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Rules;
 use orrery_model::protocol::version::Version;
 use orrery_verify::explore::Bounds;
 use orrery_verify::matrix::{Matrix, Progress, conclusion};

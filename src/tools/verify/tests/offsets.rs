@@ -4,7 +4,7 @@
 
 use std::sync::LazyLock;
 
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Rules;
 use orrery_model::protocol::version::Version;
 use orrery_scenario as scenario;
 use orrery_scenario::Outcome;

@@ -1,7 +1,6 @@
 //! The table of situations against the search, and its orders of events against what patched kaas brokers did.
 
-use orrery_model::protocol::design::proposed_variants;
-use orrery_model::protocol::rules::{Rules, faulty_variants};
+use orrery_model::protocol::design::{Rules, faulty_variants, proposed_variants};
 use orrery_model::protocol::version::Version;
 use orrery_verify::offsets::situation::{Column, Situation, Table};
 

@@ -6,7 +6,7 @@
 
 use std::sync::LazyLock;
 
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Rules;
 use orrery_scenario::{self as scenario, Outcome};
 use orrery_testing::Tally;
 use orrery_testing::random::{Random, every_seed};

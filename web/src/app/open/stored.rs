@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use orrery_model::kaas::movement::moves;
-use orrery_model::protocol::rules::{Divisor, RULES};
+use orrery_model::protocol::design::{Divisor, RULES};
 use orrery_scenario::Flavor;
 use orrery_session::{Edit, Systems};
 

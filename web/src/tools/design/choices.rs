@@ -1,7 +1,7 @@
 //! The choices of a design: the proposed rules, the timers, and the rules that are known to be bad.
 
 use orrery_model::base::collect::Collect;
-use orrery_model::protocol::rules::Rule;
+use orrery_model::protocol::design::Rule;
 use orrery_session::{Edit, TIMERS, TimedDesign};
 use yew::prelude::*;
 
@@ -10,7 +10,7 @@ use super::section::Section;
 use super::selection::select_cell;
 use crate::app::Open;
 use crate::app::document::{Document, DocumentAction};
-use crate::app::messages::{keys, say, t};
+use crate::app::messages::{keys, say, t, tell};
 use crate::app::route::{Navigation, Route};
 use crate::platform::dom;
 use crate::views::cluster::ClusterViewProps;
@@ -102,8 +102,7 @@ fn rule_field(props: &ChoicesProps, rule: &'static Rule) -> Html {
         let is_changed = is_selected && !is_own;
         let onchange = setter(props, rule.id).reform(move |_| variant.to_owned());
         let example = view.on_open.reform(move |_| demonstration(rule.id, variant));
-        let description =
-            say(keys::DESIGN_DESCRIPTION).arg("variant", format!("{}-{variant}", rule.id));
+        let description = rule.effect_of(variant).as_ref().map(tell);
         html! {
             <div class={classes!("design-choice", is_changed.then_some("changed"))}>
                 <label>
@@ -116,7 +115,7 @@ fn rule_field(props: &ChoicesProps, rule: &'static Rule) -> Html {
                 }
                 if is_changed {
                     <p {id} class="hint">
-                        if !is_faulty { { description.text() }{ " " } }
+                        if let Some(effect) = description.filter(|_| !is_faulty) { { effect }{ " " } }
                         <code>{ format!("{}={variant}", rule.id) }</code>
                     </p>
                 }

@@ -1,11 +1,10 @@
 //! The page's words for kaas' rules.
 
 use orrery_model::protocol::design::{DesignRule, find_rule};
-use orrery_model::protocol::rules::Rules;
 use orrery_scenario::variant_name;
 use orrery_session::{DesignChange, TIMERS};
 
-use crate::app::messages::{keys, say, t, tell};
+use crate::app::messages::{keys, t, tell};
 
 /// The walkthrough that explains why kaas has a rule whose other variants are faulty.
 pub fn reason_for(rule: &str) -> &'static str {
@@ -19,16 +18,12 @@ pub fn reason_for(rule: &str) -> &'static str {
 }
 
 pub fn rule_title(rule: &str) -> String {
-    say(keys::DESIGN_RULE).arg("rule", rule).text()
+    find_rule(rule).map_or_else(|| rule.to_owned(), |own| tell(&own.title.into()))
 }
 
 /// A change has the same name in the form, in verdicts and on slides.
 pub fn choice_label(rule: &str, variant: &str) -> String {
-    if Rules::default().get(rule) == Some(variant) {
-        say(keys::DESIGN_OWN_VARIANT).arg("rule", rule).text()
-    } else {
-        tell(&variant_name(rule, variant))
-    }
+    tell(&variant_name(rule, variant))
 }
 
 /// A rule's title, and the id and label of each of its variants.

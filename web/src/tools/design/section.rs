@@ -1,8 +1,7 @@
 //! The sections of the form. One is open, and it decides which figure stands beside the form.
 
 use orrery_model::base::sort::Sort;
-use orrery_model::protocol::design::DesignRule;
-use orrery_model::protocol::rules::{PROPOSALS, RULES, Rule, Rules};
+use orrery_model::protocol::design::{DesignRule, PROPOSALS, RULES, Rule, Topic};
 use orrery_session::{TIMERS, TimedDesign};
 
 use crate::app::document::Document;
@@ -53,12 +52,8 @@ impl Section {
     }
 
     pub fn rules(self) -> Vec<&'static Rule> {
-        let is_about_offsets = |rule: &&Rule| {
-            let mut designs = rule.variants.iter().filter_map(|own| Rules::only(rule.id, own));
-            designs.any(|design| design.changes_offsets())
-        };
         let (offsets, mut placement): (Vec<&Rule>, _) =
-            PROPOSALS.iter().partition(is_about_offsets);
+            PROPOSALS.iter().partition(|rule| rule.topic == Topic::Offsets);
         // Groups leave a dead broker before they return to it.
         placement.order_by_key(|rule| DesignRule::of(rule.id) != Some(DesignRule::Fallback));
         match self {

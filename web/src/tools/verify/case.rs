@@ -1,6 +1,6 @@
 //! Opens a counterexample or a claim's evidence as a document, and remembers which design is the user's.
 
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Rules;
 use orrery_model::protocol::version::Version;
 use orrery_scenario as scenario;
 use orrery_scenario::{ParseOptions, with_design};

@@ -11,7 +11,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use gloo::utils::document_element;
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Rules;
 use orrery_verify::offsets::situation::Table;
 use web_sys::Element;
 use yew::prelude::*;

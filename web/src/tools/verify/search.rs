@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use gloo::timers::callback::Timeout;
 use js_sys::Date;
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Rules;
 use orrery_verify::counterexample::Searched;
 use orrery_verify::explore::Bounds;
 use orrery_verify::matrix::{Matrix, Progress};

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use orrery_model::protocol::rules::RULES;
+use orrery_model::protocol::design::RULES;
 use orrery_scenario::Flavor;
 use orrery_session::DesignChange;
 use orrery_session::{Edit, Scene, Systems};

@@ -235,11 +235,11 @@ explain-slot = { $hash } mod { $divisor ->
 explain-no-rows = The assignment lists no brokers.
 explain-preferred-alive = { $broker } is alive, so the hash selects it.
 explain-preferred-down = { $broker } is { $state }.
-explain-alternate = Slot { $slot } mod { $alive ->
-    [one] 1 alive broker
-   *[other] { $alive } alive brokers
-} = { $index }: the fallback broker is { $broker }.
-explain-alternate-by-id = { $hash } mod { $alive ->
+explain-alternate = { $rule ->
+    [by-slot] Slot { $slot } mod
+    [by-id] { $hash } mod
+   *[other] The index by the rule { $rule } among
+} { $alive ->
     [one] 1 alive broker
    *[other] { $alive } alive brokers
 } = { $index }: the fallback broker is { $broker }.

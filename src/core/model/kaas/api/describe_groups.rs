@@ -15,7 +15,8 @@ use crate::kaas::group::State;
 use crate::kaas::offset_store::CacheUse;
 use crate::kaas::rules;
 use crate::protocol::api::{DescribedGroup, DescribedMember, ErrorCode, Response};
-use crate::protocol::rules::{ReadFilter, RuleRef};
+use crate::protocol::design::ReadFilter;
+use crate::protocol::rules::RuleRef;
 use crate::protocol::version::Behaviour;
 
 impl Broker {

@@ -9,7 +9,8 @@ use crate::kaas::coordinator::Broker;
 use crate::kaas::rules;
 use crate::protocol::api::consumer_group::GroupType;
 use crate::protocol::api::{ErrorCode, ListGroups, ListedGroup, Response};
-use crate::protocol::rules::{ReadFilter, RuleRef};
+use crate::protocol::design::ReadFilter;
+use crate::protocol::rules::RuleRef;
 
 impl Broker {
     pub(super) fn handle_list_groups(

@@ -9,8 +9,9 @@ use crate::kaas::command::{Apply, ApplyWord, Clock};
 use crate::kaas::coordinator::{MoveDirection, OwnershipSource};
 use crate::kaas::files::AssignmentFile;
 use crate::kaas::{rules, sweep};
+use crate::protocol::design::Sweep;
 use crate::protocol::event::{Cause, EventKind, RejectionReason};
-use crate::protocol::rules::{RuleId, Sweep};
+use crate::protocol::rules::RuleId;
 use crate::protocol::version::Behaviour;
 
 impl Cluster {

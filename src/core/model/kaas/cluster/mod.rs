@@ -39,9 +39,9 @@ use crate::kaas::controller::Decision;
 use crate::kaas::coordinator::{Broker, ReportFilter};
 use crate::kaas::files::Files;
 use crate::protocol::Elections;
+use crate::protocol::design::Rules;
 use crate::protocol::event::EventKind;
 use crate::protocol::handler::Outbox;
-use crate::protocol::rules::Rules;
 
 pub use early_commit::{Caches, Committer, Loss};
 pub use forecast::PendingLoad;

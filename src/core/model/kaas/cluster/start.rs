@@ -16,9 +16,9 @@ use crate::kaas::command::{Setup, Start};
 use crate::kaas::coordinator::{Broker, OwnershipSource};
 use crate::kaas::files::{ASSIGNMENT, Files};
 use crate::kaas::ownership::View;
+use crate::protocol::design::Bootstrap;
 use crate::protocol::event::Cause;
 use crate::protocol::handler::Outbox;
-use crate::protocol::rules::Bootstrap;
 
 impl Cluster {
     /// Creates a cluster.

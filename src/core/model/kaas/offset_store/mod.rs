@@ -23,9 +23,9 @@ use super::context::HandlerContext;
 use super::rules;
 use crate::kaas::offsets::{Fence, Staged, key_of};
 use crate::protocol::api::{FetchedOffset, Topic};
-use crate::protocol::design::OffsetsLoad;
+use crate::protocol::design::{OffsetsLoad, Rules};
 use crate::protocol::event::{EventKind, PartitionOffset};
-use crate::protocol::rules::{RuleRef, Rules};
+use crate::protocol::rules::RuleRef;
 use crate::protocol::version::Behaviour;
 
 /// The committed and pending offsets in one broker's memory.

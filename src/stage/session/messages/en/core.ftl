@@ -29,9 +29,10 @@ inspect-fallback-rule = { $alive ->
         [one] 1 broker is
        *[other] { $alive } brokers are
     } alive; { $by ->
-        [id] its hash
-       *[slot] slot { $slot }
-    } mod { $alive } picks the { $position ->
+        [by-slot] slot { $slot } mod { $alive }
+        [by-id] its hash mod { $alive }
+       *[other] the rule { $by }
+    } picks the { $position ->
         [1] first
         [2] second
         [3] third

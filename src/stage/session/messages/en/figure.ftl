@@ -234,25 +234,6 @@ ranking-no-kip848 = kaas has no KIP-848 run, because it does not serve ConsumerG
 contrast-by-chance = These counts are for this cluster's groups, and other group ids give others. Change the design also compares thousands.
 contrast-name = “{ $name }”
 contrast-design = This design
-contrast-why = { $variant ->
-    [offsetsLoad-if-uncached] A broker that has no offsets of a group reads its file before a commit, and otherwise trusts its cache.
-    [offsetsLoad-after-move] A broker forgets the offsets of a group that moves away, and reads its file before the next commit.
-    [offsetsLoad-always] A broker reads the group's file before every request, so its cache is never stale.
-    [commitCheck-member] A new coordinator refuses a member's commit until it has joined, but not that of a consumer that uses assign(). kaas accepts both.
-    [failoverPin-fallback] The controller pins a dead broker's groups to their fallback, so they do not move back. kaas removes their pins.
-    [fallback-by-id] Each group's id selects its fallback, which spreads a dead broker's groups. In kaas, they all go to one broker.
-    [placement-rendezvous] Each group goes to the alive broker with the highest score for its id. kaas takes the hash modulo the number of brokers.
-    [divisor-alive-count] The divisor changes whenever a broker stops or starts, so groups on healthy brokers move too. kaas divides by the full broker set.
-    [listedBrokers-alive-only] A dead broker drops out of assignment.json, which changes the divisor of the hash. kaas keeps it listed as dead.
-    [firstEntry-rendezvous] A first pin by rendezvous hashing can name another broker than the group has. kaas pins with the hash that placed the group.
-    [retireEntry-group-quiet] A group that no broker reports loses its pin, and the hash places it again. kaas keeps a pin while its broker is alive.
-    [ownershipCheck-explicit-only] The sweep drops every group without a pin, and its consumers must rejoin. kaas checks the pin and then the hash.
-    [ownershipCheck-explicit-everywhere] Brokers serve only pinned groups, and the controller pins only served ones. kaas places an unpinned group by hash.
-    [sweep-owned] This sweep never finds a group that the hash has moved away, so a deleted group can reappear from memory. kaas checks every group in memory.
-    [sweep-none] A running broker keeps every group that moves away in memory. kaas sweeps them after loading each assignment.
-    [readFilter-off] Until it sweeps, a broker lists groups that have moved away. kaas lists only the groups that the broker coordinates.
-   *[bootstrap-none] No consumer can join until the first assignment.json is loaded. Until then, a kaas broker accepts every group.
-}
 
 ## Actions
 

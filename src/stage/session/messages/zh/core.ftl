@@ -22,9 +22,10 @@ inspect-fallback = { $preferred } { $health ->
        *[dead] 已宕机
     }。{ $rule }（依次为 { $candidates }），因此后备是 { $broker }。
 inspect-fallback-rule = { $alive } 个 broker 存活；{ $by ->
-        [id] 其哈希
-       *[slot] 槽位 { $slot }
-    } mod { $alive } 选中第 { $position } 个
+        [by-slot] 槽位 { $slot } mod { $alive }
+        [by-id] 其哈希 mod { $alive }
+       *[other] 规则 { $by }
+    } 选中第 { $position } 个
 inspect-pinned-by-hand = 它在版本 { $version } 中被手动固定。
 inspect-unpinned-in-version = 它的固定条目在版本 { $version } 中被删除。
 inspect-pinned-at-hash = 控制器会固定活跃的组。版本 { $version } 有 { $brokers } 个 broker，哈希结果是 { $broker }。

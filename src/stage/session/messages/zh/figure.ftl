@@ -213,25 +213,6 @@ ranking-no-kip848 = kaas 不处理 ConsumerGroupHeartbeat，因此没有 KIP-848
 contrast-by-chance = 这些数字只针对本集群的组，换一批组 ID 会得到不同的结果。“更改设计”还会比较数千个组。
 contrast-name = “{ $name }”
 contrast-design = 此设计
-contrast-why = { $variant ->
-    [offsetsLoad-if-uncached] broker 没有某个组的 Offset 时，会在提交前读取其文件，否则信任缓存。
-    [offsetsLoad-after-move] 组迁走时 broker 会丢弃其 Offset，并在下一次提交前读取文件。
-    [offsetsLoad-always] broker 在每个请求之前都读取组的文件，因此缓存不会过期。
-    [commitCheck-member] 成员加入之前，新协调器会拒绝它的提交，但不会拒绝使用 assign() 的消费者。kaas 两者都接受。
-    [failoverPin-fallback] 控制器把宕机 broker 的组固定到其后备 broker，因此它们不会迁回。kaas 会删除它们的固定条目。
-    [fallback-by-id] 每个组的 ID 决定其后备 broker，宕机 broker 的组因此被分散。在 kaas 中它们都迁到同一个 broker。
-    [placement-rendezvous] 每个组交给对其 ID 得分最高的存活 broker。kaas 用哈希对 broker 数量取模。
-    [divisor-alive-count] 每当 broker 停止或启动，除数就会改变，健康 broker 上的组也随之迁移。kaas 以完整的 broker 集合为除数。
-    [listedBrokers-alive-only] 宕机的 broker 从 assignment.json 中消失，哈希的除数随之改变。kaas 保留它并标记为 dead。
-    [firstEntry-rendezvous] Rendezvous 哈希选出的首个固定项可能不是组当前所在的 broker。kaas 用放置该组的同一哈希来固定。
-    [retireEntry-group-quiet] 未被任何 broker 报告的组会失去固定项，重新按哈希放置。只要 broker 存活，kaas 就保留固定项。
-    [ownershipCheck-explicit-only] 清理会丢弃所有没有固定项的组，其消费者必须重新加入。kaas 先检查固定项，再检查哈希。
-    [ownershipCheck-explicit-everywhere] broker 只服务已固定的组，而控制器只固定已被服务的组。kaas 按哈希放置未固定的组。
-    [sweep-owned] 这种清理永远检查不到被哈希迁走的组，已删除的组可能因残留组而重新出现。kaas 检查内存中的所有组。
-    [sweep-none] 运行中的 broker 会把迁走的组一直留在内存中。kaas 每次加载 assignment 后都会清理。
-    [readFilter-off] 清理之前，broker 仍会列出已迁走的组。kaas 只列出该 broker 协调的组。
-   *[bootstrap-none] 加载首个 assignment.json 之前，任何消费者都无法加入。kaas 的 broker 在此之前接受所有组。
-}
 
 ## Actions
 

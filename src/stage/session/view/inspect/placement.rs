@@ -9,7 +9,6 @@ use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::cluster::Cluster;
 use orrery_model::kaas::ownership::{Tier, View};
 use orrery_model::kafka::cluster as kafka;
-use orrery_model::protocol::design::Fallback;
 use orrery_model::sim::System;
 use orrery_scenario::Flavor::Kafka;
 
@@ -106,10 +105,7 @@ pub fn fallback_rule(view: &View, group: &str) -> Option<Message> {
         .with("position", route.alternate? + 1)
         .with("alive", u64_of(view.brokers().alive().len()))
         .with("slot", route.slot?);
-    Some(match view.design().fallback {
-        Fallback::BySlot => rule.with("by", "slot"),
-        Fallback::ById => rule.with("by", "id"),
-    })
+    Some(rule.with("by", view.design().fallback.as_str()))
 }
 
 fn kaas_warnings(cluster: &Cluster, group: &str) -> Vec<Message> {

@@ -9,7 +9,7 @@ use orrery_model::base::json::{JsonError, Path};
 use orrery_model::base::sort::Sort;
 use orrery_model::kaas::files::ASSIGNMENT;
 use orrery_model::kaas::ownership::View;
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Rules;
 
 use super::entries::EntryIssue;
 use crate::detectors::kaas::counts::{GroupCounts, ProjectedLoad, distinct_brokers};

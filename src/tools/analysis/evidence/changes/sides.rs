@@ -277,7 +277,7 @@ mod tests {
 
     use super::*;
     use orrery_model::kaas::assignment::{Assignment, BrokerRow, GroupEntry};
-    use orrery_model::protocol::rules::Rules;
+    use orrery_model::protocol::design::Rules;
 
     #[test]
     fn drain_counts_every_group_and_summarizes_causes() {

@@ -2,7 +2,7 @@
 
 use orrery_measure::plan::Change;
 use orrery_model::base::messages::Message;
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Rules;
 use orrery_model::protocol::version::Version;
 
 use crate::keys;

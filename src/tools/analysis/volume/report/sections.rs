@@ -9,7 +9,7 @@ use orrery_model::base::collect::Collect;
 use orrery_model::base::sort::Sort;
 use orrery_model::kaas::offsets::OffsetsFile;
 use orrery_model::kaas::ownership::{Tier, View};
-use orrery_model::protocol::rules::Divisor;
+use orrery_model::protocol::design::Divisor;
 
 use super::{BrokerReport, FileReport, GroupReport, OffsetReport, Totals, TransactionReport};
 use crate::detectors::kaas::counts::GroupCounts;

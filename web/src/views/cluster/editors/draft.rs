@@ -5,7 +5,7 @@ use std::rc::Rc;
 use orrery_model::base::json::{JsonError, Pos};
 use orrery_model::base::sort::Sort;
 use orrery_model::kaas::cluster::ASSIGNMENT;
-use orrery_model::protocol::rules::Rules;
+use orrery_model::protocol::design::Rules;
 use orrery_session::AssignmentCheck;
 use orrery_session::view::inspect::{self, PinLocation};
 use yew::prelude::*;

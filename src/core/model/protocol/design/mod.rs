@@ -1,89 +1,14 @@
-//! The proposed changes to kaas, and what a choice of [`Rules`] amounts to.
+//! The design rules of kaas, and what a choice of [`Rules`] amounts to.
 
-use crate::protocol::version::Behaviour;
-use borsh::{BorshDeserialize, BorshSerialize};
+mod declare;
+mod table;
 
-use super::rules::{Divisor, FirstEntry, ListedBrokers, PROPOSALS, RULES, Rule, Rules, variants};
-use super::version::Version;
-
-variants! {
-    /// Rule `offsetsLoad`.
-    OffsetsLoad {
-        /// As in the release: when the first member joins, and in later releases also if nothing is cached.
-        #[default]
-        OnJoin = "on-join",
-        /// Also at an OffsetCommit or OffsetFetch, if nothing is cached for the group.
-        IfUncached = "if-uncached",
-        /// The same, and each assignment drops the cached offsets of the groups that the broker does not coordinate.
-        AfterMove = "after-move",
-        /// Before every use of the cache.
-        Always = "always",
-    }
-}
-variants! {
-    /// Rule `commitCheck`.
-    CommitCheck {
-        /// Any client may commit.
-        #[default]
-        None = "none",
-        /// Only a member of the current generation may, or a client that claims no membership.
-        Member = "member",
-    }
-}
-variants! {
-    /// Rule `failoverPin`.
-    FailoverPin {
-        /// They lose their pins, and so return with their broker.
-        #[default]
-        None = "none",
-        /// They are pinned to their fallback broker, and stay there.
-        Fallback = "fallback",
-    }
-}
-variants! {
-    /// Rule `fallback`.
-    Fallback {
-        /// The slot modulo the number of alive brokers.
-        #[default]
-        BySlot = "by-slot",
-        /// The hash of the group id modulo the number of alive brokers.
-        ById = "by-id",
-    }
-}
-variants! {
-    /// Rule `placement`.
-    Placement {
-        /// The hash of the group id modulo the number of brokers selects a slot.
-        #[default]
-        Modulo = "modulo",
-        /// The alive broker with the highest XXH64 of group id, byte 0 and broker id.
-        Rendezvous = "rendezvous",
-    }
-}
+pub use self::declare::{Rule, Topic, Words};
+pub use self::table::*;
+use super::version::{Behaviour, Version};
 
 /// The id of a rule, and one of its variants.
 pub type Choice = (&'static str, &'static str);
-
-/// A rule of a design, for code that depends on which one it is.
-#[derive(
-    Clone, Copy, Debug, PartialEq, Eq, strum::EnumString, strum::IntoStaticStr, strum::VariantArray,
-)]
-#[strum(serialize_all = "camelCase")]
-pub enum DesignRule {
-    Divisor,
-    ListedBrokers,
-    FirstEntry,
-    RetireEntry,
-    OwnershipCheck,
-    Sweep,
-    ReadFilter,
-    Bootstrap,
-    OffsetsLoad,
-    CommitCheck,
-    FailoverPin,
-    Fallback,
-    Placement,
-}
 
 impl DesignRule {
     /// The rule with this id in a scenario.
@@ -106,10 +31,27 @@ pub fn find_rule(id: &str) -> Option<&'static Rule> {
 
 /// Every proposed change.
 pub fn proposed_variants() -> impl Iterator<Item = Choice> {
-    PROPOSALS.iter().flat_map(|rule| {
-        let others = rule.variants.iter().skip(1);
-        others.map(|variant| (rule.id, *variant))
-    })
+    alternatives(PROPOSALS)
+}
+
+/// Every change that is known to be faulty.
+pub fn faulty_variants() -> impl Iterator<Item = Choice> {
+    alternatives(RULES)
+}
+
+/// The faulty variants that the explorer and comparisons offer. Neither has a broker's bootstrap.
+pub fn explored_variants() -> impl Iterator<Item = Choice> {
+    faulty_variants().filter(|(rule, _)| topic_of(rule) != Some(Topic::Startup))
+}
+
+fn alternatives(rules: &'static [Rule]) -> impl Iterator<Item = Choice> {
+    rules.iter().flat_map(|rule| rule.variants.iter().skip(1).map(|variant| (rule.id, *variant)))
+}
+
+/// What the rule with this id decides.
+#[must_use]
+pub fn topic_of(id: &str) -> Option<Topic> {
+    Some(find_rule(id)?.topic)
 }
 
 /// Whether a change has been proposed for the rule.
@@ -165,7 +107,7 @@ impl Rules {
     /// Whether it changes how offsets are loaded or committed.
     #[must_use]
     pub fn changes_offsets(self) -> bool {
-        self.offsets_load != OffsetsLoad::OnJoin || self.commit_check != CommitCheck::None
+        self.changes().any(|(id, _)| topic_of(id) == Some(Topic::Offsets))
     }
 
     /// Whether its release already does what its rule `offsetsLoad` asks for.
@@ -208,20 +150,13 @@ impl Rules {
     /// Whether a group's slots, for any number of brokers, are all that its placement takes from its id.
     #[must_use]
     pub fn places_by_slot(self) -> bool {
-        self.first_entry == FirstEntry::SameHash
-            && self.placement == Placement::Modulo
-            && self.fallback == Fallback::BySlot
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_enum_of_rules_has_those_of_the_scenario_format() {
-        use strum::VariantArray;
-        let ids = DesignRule::VARIANTS.iter().map(<&str>::from);
-        assert!(ids.eq(all_rules().map(|rule| rule.id)));
+        use DesignRule::{Divisor, FailoverPin, ListedBrokers, RetireEntry};
+        self.changes().all(|(id, _)| {
+            topic_of(id) != Some(Topic::Placement)
+                || matches!(
+                    DesignRule::of(id),
+                    Some(Divisor | FailoverPin | ListedBrokers | RetireEntry)
+                )
+        })
     }
 }
