@@ -3,12 +3,12 @@
 use std::borrow::Cow;
 use std::sync::Arc;
 
-use super::Cluster;
+use super::{ASSIGNMENT, Cluster};
 use crate::base::time::{Millis, WallTime};
 use crate::kaas::files::{AssignmentFile, Content};
 use crate::kaas::lost_offsets::LostOffsets;
 use crate::kaas::ownership::View;
-use crate::protocol::event::{Cause, EventKind};
+use crate::protocol::event::{Cause, EventKind, RejectionReason};
 use crate::protocol::rules::RuleId;
 
 impl Cluster {
@@ -64,6 +64,10 @@ impl Cluster {
     pub(super) fn put(&mut self, path: &str, content: Content, because: &Cause) {
         let path: Arc<str> = Arc::from(path);
         self.files.put(&path, content, self.design);
+        // Each file that brokers ignore gets its event.
+        for broker in self.brokers.values_mut().filter(|_| *path == *ASSIGNMENT) {
+            broker.rejection.take_if(|reason| *reason == RejectionReason::NotNewer);
+        }
         let group = self.escaped_group(&path);
         let what = EventKind::FileWritten { path };
         self.emit(None, group.as_ref(), what, because, RuleId::Outside);

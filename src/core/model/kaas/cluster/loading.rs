@@ -89,13 +89,19 @@ impl Cluster {
         }
     }
 
-    /// Records a rejected file. Emits an event only when the reason changes.
+    /// Records a rejected file. Emits an event only when the reason changes, and none for the file that the broker has.
     fn reject_assignment(&mut self, id: &Arc<str>, reason: RejectionReason) {
         let Some(broker) = self.brokers.get_mut(id) else {
             return;
         };
         broker.first_read = false;
-        if reason == RejectionReason::NotNewer || broker.rejection == Some(reason) {
+        let has_it = || match (&self.files.assignment, &broker.applied) {
+            (AssignmentFile::Read(file), Some(own)) => {
+                Arc::ptr_eq(file, own) || file.assignment() == own.assignment()
+            }
+            _ => false,
+        };
+        if broker.rejection == Some(reason) || reason == RejectionReason::NotNewer && has_it() {
             return;
         }
         broker.rejection = Some(reason);

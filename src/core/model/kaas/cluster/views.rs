@@ -50,7 +50,7 @@ pub struct BrokerView {
 pub struct GroupView {
     /// Group id.
     pub id: Arc<str>,
-    /// The coordinator according to the assignment.
+    /// The coordinator that a client finds, by the newest assignment that a running broker has loaded.
     pub coordinator: Option<Arc<str>>,
     /// Whether the group is pinned or placed by hash.
     pub tier: Tier,
@@ -118,7 +118,10 @@ impl Cluster {
 
     fn collect_groups(&self) -> BTreeSet<Arc<str>> {
         let mut ids: BTreeSet<Arc<str>> = BTreeSet::new();
-        if let Some(view) = self.reference() {
+        let loaded = self
+            .in_force()
+            .filter(|own| self.reference().is_none_or(|file| !Arc::ptr_eq(file, own)));
+        for view in self.reference().into_iter().chain(loaded) {
             let entries = &view.assignment().consumer_groups;
             ids.extend(entries.iter().map(|entry| entry.group_id.clone()));
         }
@@ -129,10 +132,10 @@ impl Cluster {
         ids
     }
 
-    /// Summarizes all brokers and groups in one pass.
+    /// Summarizes all brokers and groups as a client would find them, in one pass.
     #[must_use]
     pub fn views(&self) -> (Vec<BrokerView>, Vec<GroupView>) {
-        self.views_by(self.reference(), self.group_ids().iter())
+        self.views_by(self.in_force(), self.group_ids().iter())
     }
 
     /// Summarizes the brokers and `groups` under the assignment `view`. `groups` must be sorted.
