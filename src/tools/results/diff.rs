@@ -29,8 +29,9 @@ use orrery_scenario::Flavor;
 use serde::Serialize;
 
 use crate::analyze::ignored;
+pub use crate::assignment_changes::{BrokerChange, PinChange};
 use crate::layout::diff::Details;
-use crate::{Answer, Error, Snapshot, keys};
+use crate::{Answer, Error, Snapshot, assignment_changes, keys};
 
 /// The options of [`diff`]. The defaults are those of the command.
 #[derive(Clone)]
@@ -156,6 +157,10 @@ pub struct KaasDiff {
     /// Every move between neighbouring snapshots, in their order and then by group.
     #[cfg_attr(feature = "typescript", ts(as = "Vec<KaasMove>"))]
     pub moved: List<KaasMove>,
+    /// Between the two snapshots of `pair`, sorted by id. Null if brokers would reject the assignment of either.
+    pub changed_brokers: Option<Vec<BrokerChange>>,
+    /// The same for the pins. A group can stay where it is although its pin changes.
+    pub changed_pins: Option<Vec<PinChange>>,
 }
 
 /// The comparison of Apache Kafka's tables.
@@ -526,7 +531,19 @@ impl Diff {
             compared: Shared(compared.clone()),
         };
         match groups {
-            None => Self::Kaas(KaasDiff { system: Flavor::Kaas, comparison, moved }.into()),
+            None => {
+                let (changed_brokers, changed_pins) = changed_assignment(compared).unzip();
+                Self::Kaas(
+                    KaasDiff {
+                        system: Flavor::Kaas,
+                        comparison,
+                        moved,
+                        changed_brokers,
+                        changed_pins,
+                    }
+                    .into(),
+                )
+            }
             Some(groups) => Self::Kafka(
                 KafkaDiff {
                     system: Flavor::Kafka,
@@ -538,6 +555,18 @@ impl Diff {
             ),
         }
     }
+}
+
+fn changed_assignment(compared: &Compared) -> Option<(Vec<BrokerChange>, Vec<PinChange>)> {
+    let Compared::Volumes(own) = compared else { return None };
+    let [Some(old), Some(new)] = own.diff.views.each_ref().map(Option::as_deref) else {
+        return None;
+    };
+    let name = |id: &str| own.redaction.as_ref().map_or_else(|| id.into(), |all| all.pseudonym(id));
+    Some((
+        assignment_changes::brokers([old, new], &name),
+        assignment_changes::pins([old, new], &name),
+    ))
 }
 
 fn trends(compared: &Compared) -> &[orrery_analysis::difference::GroupLag] {

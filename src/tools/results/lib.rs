@@ -5,6 +5,7 @@
 
 pub mod analyze;
 mod answer;
+mod assignment_changes;
 pub mod diagnose;
 pub mod diff;
 pub mod drill;

@@ -30,6 +30,8 @@ pub struct Handover {
     pub from: Option<Arc<str>>,
     /// The new coordinator, if any.
     pub to: Option<Arc<str>>,
+    /// What decides the new coordinator. `None` in Apache Kafka.
+    pub tier: Option<Tier>,
     /// Why the group moved.
     pub reason: Message,
     /// The rule that caused the move.
@@ -68,6 +70,8 @@ pub struct MoveReport {
     pub from: Option<Arc<str>>,
     /// Null if it has no coordinator.
     pub to: Option<Arc<str>>,
+    /// What decides the new coordinator in kaas. Null in Apache Kafka.
+    pub tier: Option<Tier>,
     /// The stable code of the reason.
     pub code: &'static str,
     /// The values that `reason` names.
@@ -83,6 +87,7 @@ impl From<Move> for MoveReport {
         Self {
             from: moved.from.clone(),
             to: moved.to.clone(),
+            tier: moved.tier,
             code: moved.reason.key.id,
             args: moved.reason.clone(),
             reason: moved.reason.text(),
@@ -115,6 +120,7 @@ pub fn moved(before: Option<&View>, after: Option<&View>, group: &Arc<str>) -> O
         handover: Arc::new(Handover {
             from: old.broker.map(Arc::from),
             to: new.broker.map(Arc::from),
+            tier: Some(new.tier),
             reason,
             rule,
         }),

@@ -103,7 +103,7 @@ impl Incident<'_> {
         let described = sentence(own.own.conclusion.clone());
         if let Some(directory) = self.request.only_restore() {
             own.decide_by(
-                Message::new(keys::DIFF_RESTORE_WRITTEN)
+                Message::new(keys::DIFF_RESTORE_PREPARED)
                     .with("count", u32_of(self.restore.group_count()))
                     .with("path", directory),
             );

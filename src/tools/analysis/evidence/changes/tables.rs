@@ -117,6 +117,7 @@ fn moved(id: &str, from: Option<u32>, to: Option<u32>) -> Move {
         handover: Arc::new(Handover {
             from: from.map(|id| id.to_string().into()),
             to: to.map(|id| id.to_string().into()),
+            tier: None,
             reason: Message::new(key),
             rule: RuleId::Coordinator(rules::ELECTION),
         }),

@@ -491,10 +491,10 @@ diff-left-deleted = The offsets of deleted topics cannot be restored: { $items }
 diff-left-unnamed = These offsets get no restore, because their file can belong to either of two groups: { $items }. Later releases of kaas encode / and % in file names. Give the version of kaas, or compare with a snapshot that pins the group.
 diff-restore-unsound = A snapshot is damaged, or the two are in the wrong order, so more offsets may be lost than they show.
 diff-restore-impossible = Nothing that was lost can be restored from these snapshots.
-diff-restore-written = { $count ->
-    [0] No restore was written to { $path }
-    [one] Wrote the restore of 1 group to { $path }; nothing is restored yet
-   *[other] Wrote the restore of { $count } groups to { $path }; nothing is restored yet
+diff-restore-prepared = { $count ->
+    [0] There is no restore for the directory { $path }
+    [one] The restore of 1 group is prepared for the directory { $path }; nothing is restored yet
+   *[other] The restore of { $count } groups is prepared for the directory { $path }; nothing is restored yet
 }
 diff-do-restore =
     .action = Restore all offsets of { $count ->

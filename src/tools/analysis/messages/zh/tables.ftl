@@ -364,9 +364,9 @@ diff-left-deleted = 已删除主题的 Offset 无法恢复：{ $items }。
 diff-left-unnamed = 以下 Offset 没有恢复文件，因为其文件可能属于两个组中的任何一个：{ $items }。较新版本的 kaas 会在文件名中对 / 和 % 编码。请提供 kaas 的版本，或与固定了该组的快照比较。
 diff-restore-unsound = 有快照已损坏，或两份快照的顺序颠倒，因此丢失的 Offset 可能比显示的更多。
 diff-restore-impossible = 这些快照无法恢复任何已丢失的内容。
-diff-restore-written = { $count ->
-    [0] 未向 { $path } 写入恢复文件
-   *[other] 已将 { $count } 个组的恢复文件写入 { $path }；尚未执行恢复
+diff-restore-prepared = { $count ->
+    [0] 没有可放入目录 { $path } 的恢复文件
+   *[other] 已为目录 { $path } 准备好 { $count } 个组的恢复文件；尚未执行恢复
 }
 diff-do-restore =
     .action = 把{ $count ->

@@ -352,6 +352,7 @@ fn handovers(before: &Leadership, after: &Leadership) -> BTreeMap<usize, Arc<Han
         let handover = Handover {
             from: old.leader.map(|id| id.to_string().into()),
             to: new.leader.map(|id| id.to_string().into()),
+            tier: None,
             reason: Message::new(key).with("partition", new.index),
             rule: RuleId::Coordinator(rule),
         };
