@@ -4,8 +4,8 @@ import type { Assignment, DesignRules } from "./types.js";
 /** The named values of a sentence. */
 export type MessageArgs = Record<string, string | number>;
 
-/** A system of `twins`, a run of `compareDeployment`, the second snapshot of `diff`, or a run of a replay. */
-export type Side = Flavor | "after" | "original" | "fixed" | `${RebalanceProtocol}${"" | "-static"}`;
+/** A system or scenario of `twins`, a run of `compareDeployment`, the second snapshot of `diff`, or a run of a replay. */
+export type Side = Flavor | "first" | "second" | "after" | "original" | "fixed" | `${RebalanceProtocol}${"" | "-static"}`;
 
 /** How changed rules compare with kaas. */
 export type AgainstKaas = {
@@ -129,6 +129,15 @@ partitions: Array<PartitionBill>,
 refusals: Array<ErrorResponses>,
 };
 
+/** A broker whose health in `assignment.json` has changed. */
+export type BrokerChange = {
+broker: string,
+/** Null if it was not listed. */
+from: Health | null,
+/** Null if it is no longer listed. */
+to: Health | null,
+};
+
 /** A broker listed in `assignment.json`, with its load. */
 export type BrokerReport = {
 /** Broker id. */
@@ -217,6 +226,8 @@ export type ClaimVerdict = "holds" | "conditional" | "false" | "not-modelled";
 export type ClusterAnswer = {
 /** The name of the request, or its number. */
 request: string,
+/** The request's API, such as `JoinGroup`. */
+api: string,
 /** The virtual time in ms at which the broker answered. */
 at: number,
 /** It has Kafka's field names for the request's version. Error codes are names. */
@@ -853,6 +864,26 @@ unrecovered: string | null,
 scenario: object,
 };
 
+/** A group that has another coordinator than before the edit. */
+export type EditMove = {
+groupId: string,
+/** Null if it had no coordinator. */
+from: string | null,
+/** Null if it has no coordinator. */
+to: string | null,
+/** What decides the new coordinator in kaas. Null in Apache Kafka. */
+tier: Tier | null,
+};
+
+/** What `Cluster.edit` has done, once the cluster is at rest. */
+export type Edited = {
+/** Sorted by group id. A group that has moved away and back is not listed. */
+moved: Array<EditMove>,
+/** Only the brokers that have dropped a group. One that is killed or removed loses its memory without a sweep. */
+swept: Array<Swept>,
+answer: Answer,
+};
+
 /** The number of responses with one error. */
 export type ErrorCount = {
 /** The Kafka error name, or `DISCONNECTED` for a lost connection. */
@@ -1097,7 +1128,7 @@ export type GroupType = "classic" | "consumer";
 export type GroupView = {
 /** Group id. */
 id: string,
-/** The coordinator according to the assignment. */
+/** The coordinator that a client finds, by the newest assignment that a running broker has loaded. */
 coordinator: string | null,
 /** Whether the group is pinned or placed by hash. */
 tier: Tier,
@@ -1188,6 +1219,10 @@ export type KaasDiff = {
 system: "kaas",
 /** Every move between neighbouring snapshots, in their order and then by group. */
 moved: Array<KaasMove>,
+/** Between the two snapshots of `pair`, sorted by id. Null if brokers would reject the assignment of either. */
+changedBrokers: Array<BrokerChange> | null,
+/** The same for the pins. A group can stay where it is although its pin changes. */
+changedPins: Array<PinChange> | null,
 answer: Answer,
 /** Whether to go on, under the given conditions. */
 gate: Gate,
@@ -1336,6 +1371,8 @@ groupId: string,
 from: string | null,
 /** Null if it has no coordinator. */
 to: string | null,
+/** What decides the new coordinator in kaas. Null in Apache Kafka. */
+tier: Tier | null,
 /** The stable code of the reason. */
 code: string,
 /** The values that `reason` names. */
@@ -1789,6 +1826,8 @@ groupId: string,
 from: string | null,
 /** Null if it has no coordinator. */
 to: string | null,
+/** What decides the new coordinator in kaas. Null in Apache Kafka. */
+tier: Tier | null,
 /** The stable code of the reason. */
 code: string,
 /** The values that `reason` names. */
@@ -1869,6 +1908,15 @@ lag: number,
 
 /** How a partition fails, mildest first. */
 export type PartitionState = "below-min-isr" | "offline" | "lost";
+
+/** A pin that was added, removed or given another broker. */
+export type PinChange = {
+groupId: string,
+/** Null if the group had no pin. */
+from: string | null,
+/** Null if it no longer has one. */
+to: string | null,
+};
 
 /** The plan for a cluster of either system. */
 export type Plan = KaasPlan | KafkaPlan;
@@ -2076,6 +2124,12 @@ lesson: string | null,
 isGuess: boolean,
 };
 
+/** Two scenarios side by side. */
+export type ScenarioComparison = {
+/** Its `costs` have a column for each scenario, and `worse` is `"first"` or `"second"` if one is. */
+answer: Answer,
+};
+
 /** The results of a search so far. */
 export type Search = {
 /** Number of brokers. */
@@ -2105,6 +2159,8 @@ groupId: string,
 from: string | null,
 /** Null if it has no coordinator. */
 to: string | null,
+/** What decides the new coordinator in kaas. Null in Apache Kafka. */
+tier: Tier | null,
 /** The stable code of the reason. */
 code: string,
 /** The values that `reason` names. */
@@ -2182,6 +2238,13 @@ code: string,
 text: string,
 /** The entries of `--ignore` that would exempt the problem. */
 ignore: Array<string>,
+};
+
+/** The groups that a kaas broker has dropped from memory, because it no longer coordinated them. */
+export type Swept = {
+broker: string,
+/** Sorted by id. */
+groups: Array<string>,
 };
 
 /** One scenario run on both systems. */

@@ -20,6 +20,7 @@ import type {
   DiagnosisReport,
   Diff,
   Drill,
+  Edited,
   Evidence,
   Explanation,
   Explored,
@@ -38,6 +39,7 @@ import type {
   Route,
   RunbookEntry,
   RunReport,
+  ScenarioComparison,
   SystemComparison,
 } from "./results.js";
 import type { Scenario, Step as ScenarioStep } from "./scenario.js";
@@ -114,7 +116,7 @@ export interface BrokerSet {
  *
  * @param keys Strings, or UTF-8 in which a line feed ends each id (the last one may be left out). Ids that hold a
  *   line feed need the array. A lone surrogate or bytes that are not UTF-8 are an error that names the index.
- * @returns Per id an index into the broker ids sorted by their bytes; 0xffffffff where nobody is alive.
+ * @returns Per id an index into the broker ids sorted by their bytes; 0xffffffff if no broker is alive.
  */
 export function coordinatorsFor(keys: readonly string[] | Uint8Array, brokers: BrokerSet): Uint32Array;
 
@@ -233,7 +235,7 @@ export function groupFromTables(tables: KafkaTables, groupId?: string): { group:
 
 /** For a volume whose snapshot has no image tags that name a modelled release. */
 export interface VersionOption {
-  /** The release of kaas. Without it, the problems of both count. */
+  /** The release of kaas. Without it, the problems of every release that fits the snapshot count. */
   version?: ScenarioHead["version"];
 }
 
@@ -488,7 +490,15 @@ export interface WalkthroughExport {
 }
 
 /**
- * Plays a scenario in both systems, up to a minute after its last step, and tells what its clients heard in each.
+ * Plays two scenarios, each at five phases of the timers, and tells which costs consumers more. Lost offsets and records count most,
+ * then pauses and repeated records, then the time without a coordinator, and last the number of moves.
+ *
+ * @param options `snapshot` has the files of the volume that both start from, if they name one.
+ * @throws OrreryError if one is not valid, or has a step that cannot be carried out.
+ */
+export function twins(first: string | Scenario | object, second: string | Scenario | { scenario: number }, options?: AnswerOptions & { snapshot?: readonly VolumeFile[] }): ScenarioComparison;
+/**
+ * Plays a scenario in both systems, up to a minute after its last step, and counts the responses in each.
  * Files of a volume that it names are left out of both.
  *
  * @throws OrreryError where it is not valid, or needs what only one system has.
@@ -642,27 +652,34 @@ export class Cluster<State extends ClusterState | KafkaClusterState = ClusterSta
   constructor(head: string | ClusterOptions | VolumeClusterOptions | object);
   /**
    * Applies a cluster or client step of a scenario now, or sends a request: `as` names it, `member` and `$name.field` take from earlier
-   * answers. A kaas cluster also takes the first join of a group without members, `touch`.
+   * answers. In kaas, the step `touch` loads a group into its coordinator's memory.
    *
    * @throws OrreryError where it is no command or cannot be carried out; then nothing has changed.
    */
   apply(step: ClusterStep | ClientStep | RequestStep): this;
   /** The same, for JSON text or a step whose type is not known exactly. */
   apply(command: string | ClusterCommand | ClusterRequest): this;
+  /**
+   * Changes brokers and pins, switches automatic failover on, and lets time pass until no group or consumer changes any more.
+   *
+   * @throws OrreryError if a change cannot be made; then nothing has changed. It simulates the earlier steps again, so it also throws
+   *   after more than 5,000 steps or 1 MiB of them, and after a `touch` that names a broker.
+   */
+  edit(changes: ClusterEdit, options?: AnswerOptions): Edited;
   /** Lets time pass up to this virtual ms; it never goes back. */
   advanceTo(ms: number): this;
   /** What happened since the last call. */
   events(): (ClusterEvent & Record<string, unknown>)[];
   /** Answers since the last call, in the order in which brokers gave them. */
   answers(): ClusterAnswer[];
-  /** Brokers and groups as they are; and what will happen if nobody speaks. */
+  /** The brokers, the groups and the pending timers. In kaas, coordinators follow the newest assignment that a running broker has loaded. */
   state(): State;
   /** The records that its simulated consumers have repeated and skipped so far, and the unconsumed time. */
   impact(): Impact;
   /** What `kaas-orrery run` says about the steps so far, counted until now. It simulates them again. For the brokers' responses, see {@link answers}. */
   answer(options?: AnswerOptions): Answer;
   /**
-   * A copy of the present `assignment.json`, to edit and pass to the step `setAssignment`.
+   * A copy of the present `assignment.json`, to change and pass to {@link edit}.
    * @throws OrreryError in Apache Kafka, and if brokers cannot read the file.
    */
   assignment(): Required<Assignment> & { assignmentVersion: number; controllerEpoch: number };
@@ -675,6 +692,21 @@ export class Cluster<State extends ClusterState | KafkaClusterState = ClusterSta
   free(): void;
   /** The same, for `using`. */
   [Symbol.dispose](): void;
+}
+
+/**
+ * The changes of {@link Cluster.edit}. They are made one broker at a time, and the cluster reacts to each before the next.
+ * The order is: write `assignment`, add `brokers`, start and then kill for `alive`, remove `brokers`, write `pins`.
+ */
+export interface ClusterEdit {
+  /** The ids of all brokers, or their number. With kaas' ids, a number means `kaas-0` and the following, as in a StatefulSet. */
+  brokers?: number | readonly string[] | ReadonlySet<string>;
+  /** The brokers that run. The others are killed, and one that is down or draining is started again. */
+  alive?: readonly string[] | ReadonlySet<string>;
+  /** kaas: the broker of each of these groups. Null removes a pin. The controller also adds and removes pins by itself when brokers change. */
+  pins?: Readonly<Record<string, string | null>> | ReadonlyMap<string, string | null>;
+  /** kaas: the whole `assignment.json`, in place of `pins`. Its version is raised so that brokers load it. */
+  assignment?: string | Assignment;
 }
 
 declare global {

@@ -2,9 +2,10 @@
 import { answerLanguage, withLazyAnswer } from "./answer.js";
 import * as check from "./arguments.js";
 import { core } from "./core.js";
+import { editArguments } from "./edit.js";
 import { ask, refuse } from "./error.js";
 import { opened, whole } from "./output.js";
-import { answer, answerTwins, filesOf, play, record } from "./scenarios.js";
+import { answer, answerTwins, compareScenarios, filesOf, play, record } from "./scenarios.js";
 
 export { drill, runbook } from "./learn.js";
 export { diagnose } from "./diagnose.js";
@@ -40,7 +41,12 @@ export function runScenario(scenario, settings) {
   return withLazyAnswer({ ...JSON.parse(json), trace: trace.split("\n").slice(0, -1) }, () => whole(opened(answer(text, copied).output)));
 }
 
-export function twins(scenario, settings) {
+export function twins(scenario, settings, others) {
+  if (typeof settings === "string" || settings?.scenario !== undefined || settings?.steps !== undefined) {
+    const options = check.options(others, "options", ["lang", "snapshot"]);
+    const sides = [scenario, settings].map((own) => ({ scenario: own, snapshot: options.snapshot }));
+    return whole(opened(compareScenarios(sides, answerLanguage(options))));
+  }
   const { text, written } = check.json(scenario, "scenario");
   // `scenarios.map(twins)` passes an index.
   const lang = languageOf(typeof settings === "number" ? undefined : settings);
@@ -80,6 +86,11 @@ export class Cluster {
     const { text, written } = check.json(command, "command");
     ask(() => this.#alive().apply(text), { command: written });
     return this;
+  }
+
+  edit(changes, settings) {
+    const [given, lang] = [editArguments(changes), languageOf(settings)];
+    return JSON.parse(ask(() => this.#alive().edit(...given, lang)));
   }
 
   advanceTo(ms) {

@@ -31,6 +31,13 @@ export function answerTwins(text, lang) {
   return ask(() => core().answerTwins(text, lang), { scenario: true });
 }
 
+/** The comparison of two scenarios, each with the files of its snapshot. An error names the `file` of the one at fault. */
+export function compareScenarios(sides, lang) {
+  const [first, second] = ["first", "second"].map((name, index) => ({ ...sides[index], ...check.json(sides[index].scenario, name) }));
+  const given = [first, second].flatMap(({ text, snapshot, file }) => [text, filesOf(text, snapshot), file]);
+  return ask(() => core().compareScenarios(...given, lang), { first: first.written, second: second.written });
+}
+
 /** The files that the scenario starts from; without them it would be another story. */
 export function filesOf(text, snapshot) {
   const folder = snapshot === undefined ? snapshotOf(text) : undefined;

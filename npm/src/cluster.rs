@@ -1,14 +1,17 @@
 //! The package's `Cluster`.
 
+use std::sync::Arc;
+
 use orrery_analysis::plan::PlanStart;
 use orrery_analysis::volume::{File, Gap, Volume};
 use orrery_measure::offset_rows::stored_offsets;
 use orrery_measure::ownership::impact::RunImpact;
 use orrery_model::base::time::Millis;
-use orrery_results::simulation::Impact;
+use orrery_results::simulation::{Edited, Impact};
 use orrery_scenario::state::State;
 use orrery_scenario::value::{of_script, version_of};
 use orrery_scenario::{Interpreter, read_json};
+use orrery_session::scripted::{BrokerSet, ClusterEdit, Editor};
 use orrery_session::{ScenarioAnswer, interpret_volume};
 use wasm_bindgen::prelude::*;
 
@@ -23,6 +26,7 @@ use crate::output::answer;
 #[wasm_bindgen]
 pub struct Cluster {
     interpreter: Interpreter,
+    editor: Editor,
     /// What the volume that it started on lacks.
     gaps: Vec<Gap>,
 }
@@ -33,7 +37,7 @@ impl Cluster {
     #[wasm_bindgen(constructor)]
     pub fn new(head: &str) -> Result<Self, JsValue> {
         let interpreter = Interpreter::new(head).map_err(in_argument("head"))?;
-        Ok(Self { interpreter, gaps: Vec::new() })
+        Ok(Self { interpreter, editor: Editor::default(), gaps: Vec::new() })
     }
 
     /// Starts a kaas cluster on the files of a volume.
@@ -49,14 +53,42 @@ impl Cluster {
         let named = read_json(head).ok().and_then(|head| version_of(&of_script(head, fits)));
         let version = named.unwrap_or(fits);
         let texts = Vec::from_iter(volume.texts(&files, version));
+        let editor = Editor::on_volume(active.iter().map(|id| id.as_str().into()).collect());
         let interpreter =
             interpret_volume(head, &texts, version, active).map_err(in_argument("head"))?;
-        Ok(Self { interpreter, gaps: volume.gaps() })
+        Ok(Self { interpreter, editor, gaps: volume.gaps() })
     }
 
     /// Applies a step.
     pub fn apply(&mut self, command: &str) -> Result<(), JsValue> {
         self.interpreter.apply(command).map_err(in_argument("command"))
+    }
+
+    /// Makes the page's edits, and returns their result as JSON. `pins` is JSON: a list of groups, each with its broker.
+    pub fn edit(
+        &mut self,
+        count: Option<u32>,
+        brokers: Option<Vec<String>>,
+        alive: Option<Vec<String>>,
+        pins: &str,
+        assignment: Option<String>,
+        language: &str,
+    ) -> Result<String, JsValue> {
+        let ids = |all: Vec<String>| Vec::from_iter(all.into_iter().map(Arc::from));
+        let edit = ClusterEdit {
+            assignment,
+            brokers: count.map(BrokerSet::Count).or(brokers.map(ids).map(BrokerSet::Ids)),
+            alive: alive.map(ids),
+            pins: serde_json::from_str(pins).map_err(|error| error.to_string())?,
+        };
+        let edited = self.editor.edit(&mut self.interpreter, &edit);
+        let mut edited = edited.map_err(|error| in_argument("changes")(error.0))?;
+        edited.answer.limits.extend(self.gaps.iter().map(Gap::message));
+        to_json(&Edited {
+            moved: edited.moved,
+            swept: edited.swept,
+            answer: answer(edited.answer, language),
+        })
     }
 
     /// Advances virtual time.

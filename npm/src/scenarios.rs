@@ -1,18 +1,19 @@
 //! Running, recording and translating scenarios.
 
 use js_sys::Function;
+use orrery_measure::arguments::ArgumentError;
 use orrery_measure::ownership::impact::RunImpact;
 use orrery_model::base::duration::Clock;
 use orrery_model::sim::Simulation;
-use orrery_results::simulation::{self, Impact};
+use orrery_results::simulation::{self, Impact, ScenarioComparison};
 use orrery_scenario as scenario;
-use orrery_scenario::{Outcome, ParseOptions, RunOptions, RunReport, Scenario};
-use orrery_session::ScenarioAnswer;
+use orrery_scenario::{Outcome, ParseOptions, RunOptions, RunReport, Scenario, ScenarioError};
+use orrery_session::{Procedure, ScenarioAnswer};
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
 use crate::convert::{to_js, to_json};
-use crate::error::in_argument;
+use crate::error::{ThrownError, in_argument};
 use crate::files::{JsFile, contents};
 use crate::impact::no_failover;
 use crate::messages::locale;
@@ -97,6 +98,29 @@ pub fn answer_twins(text: &str, language: &str) -> Result<Output, JsValue> {
     Output::new(&answer, &answer, Vec::new())
 }
 
+/// The comparison of two scenarios. Each has the files of its snapshot, and the name of its own file.
+#[wasm_bindgen(js_name = compareScenarios)]
+pub fn compare_scenarios(
+    first: &str,
+    first_snapshot: Vec<JsFile>,
+    first_file: Option<String>,
+    second: &str,
+    second_snapshot: Vec<JsFile>,
+    second_file: Option<String>,
+    language: &str,
+) -> Result<Output, JsValue> {
+    let open = |about, text, snapshot, file: Option<String>| {
+        let thrown =
+            |error| file.iter().cloned().fold(ThrownError::new(about, error), ThrownError::in_file);
+        let scenario = read(text, snapshot).map_err(|error| thrown(error.into()))?;
+        Procedure::of(&scenario).map_err(|error| thrown(ArgumentError::from(error.0)))
+    };
+    let first = open("first", first, first_snapshot, first_file)?;
+    let second = open("second", second, second_snapshot, second_file)?;
+    let result = ScenarioComparison { answer: answer(first.against(&second), language) };
+    Output::new(&result, &result.answer, Vec::new())
+}
+
 /// `on_time` gets the virtual time, and that of the last step.
 fn run(
     scenario: &Scenario,
@@ -113,9 +137,13 @@ fn run(
 }
 
 fn parse(text: &str, snapshot: Vec<JsFile>) -> Result<Scenario, JsValue> {
+    read(text, snapshot).map_err(in_argument("scenario"))
+}
+
+fn read(text: &str, snapshot: Vec<JsFile>) -> Result<Scenario, ScenarioError> {
     let options =
         ParseOptions { file_stem: None, snapshot: &contents(snapshot), allow_placeholders: false };
-    scenario::parse_with(text, options).map_err(in_argument("scenario"))
+    scenario::parse_with(text, options)
 }
 
 /// Fills in the scenario's `"?"` placeholders or, with `all`, replaces all of its expectations.

@@ -3,7 +3,6 @@
 //! tests/node compares them with the unions of types.d.ts. Sample results
 //! alone would miss a variant that no scenario produces.
 
-
 use orrery_model::assignor::Assignor;
 use orrery_model::protocol::event::{Cause, EventKind};
 use serde_json::json;

@@ -2,7 +2,8 @@ import { Command } from "commander";
 import { core } from "../../lib/core.js";
 import { compareDesignWithProgress } from "../../lib/design.js";
 import { sentence } from "../../lib/messages.js";
-import { answerTwins } from "../../lib/scenarios.js";
+import { opened } from "../../lib/output.js";
+import { answerTwins, compareScenarios } from "../../lib/scenarios.js";
 import type { DesignRules } from "../../types.d.ts";
 import { readAll } from "../document.ts";
 import { loadScenario, loadScenarioOrVolume, loadSnapshot } from "../input.ts";
@@ -30,6 +31,7 @@ export function twinCommand(): Command {
     .summary(sentence("help-twin"))
     .description(sentence("help-twin-details", { proposals: core().proposals() }))
     .argument("<file>", sentence("help-twin-file"))
+    .argument("[other]", sentence("help-twin-other"))
     .addOption(versionOption())
     .addOption(ruleOption())
     .option("--fail-on <condition>", sentence("help-twin-fail-on"), collect)
@@ -38,19 +40,23 @@ export function twinCommand(): Command {
     .action(twin);
 }
 
-async function twin(file: string, options: Options): Promise<void> {
+async function twin(file: string, other: string | undefined, options: Options): Promise<void> {
   const rules = parseRules(options);
   const needsRule =
     (options.failOn && "--fail-on") ||
     (options.kaasVersion && "--kaas-version") ||
     (options.format === "svg" && "--format svg");
   if (needsRule && !options.rule) throw new UsageError("usage-requires", { name: needsRule, other: "--rule" });
+  if (other !== undefined && options.rule) throw new UsageError("usage-twin-two-files");
   try {
-    await (options.rule ? compareWithDesign(file, rules, options) : compareWithKafka(file, options));
+    if (other !== undefined) await compareProcedures([file, other], options);
+    else if (options.rule) await compareWithDesign(file, rules, options);
+    else await compareWithKafka(file, options);
   } catch (error) {
     if (!(error instanceof orrery.OrreryError)) throw error;
-    if (error.code === "input-not-text" && !options.rule) throw new UsageError("usage-twin-needs-rule", { file });
-    printProblems(error, file);
+    if (error.code === "input-not-text" && !options.rule && other === undefined)
+      throw new UsageError("usage-twin-needs-rule", { file });
+    printProblems(error, other === undefined ? file : (error.file ?? file));
     process.exitCode = error.code === "error-too-many" ? ExitCode.limitReached : ExitCode.badInput;
   }
 }
@@ -64,6 +70,16 @@ async function compareWithKafka(file: string, options: Options): Promise<void> {
     ...readAll(answerTwins(text, "en").document(all, false, [])),
     ...responses(result, all),
   ]);
+}
+
+async function compareProcedures(files: string[], options: Options): Promise<void> {
+  const sides = [];
+  for (const file of files) {
+    const { text, snapshot } = await loadScenario(file);
+    sides.push({ scenario: text, snapshot, file });
+  }
+  working("progress-simulating");
+  await printOpened(options, opened(compareScenarios(sides, options.lang ?? "en")), []);
 }
 
 async function compareWithDesign(path: string, rules: DesignRules, options: Options): Promise<void> {

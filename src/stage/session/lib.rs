@@ -53,6 +53,7 @@ mod rolling;
 mod run;
 mod scene;
 mod script;
+pub mod scripted;
 mod settle;
 pub mod status;
 mod story;
@@ -82,8 +83,8 @@ pub use orrery_scenario::Variation;
 pub use action::is_command;
 pub use action::{Action, ActionKind, ConsumerChange, TopicChange};
 pub use answer::{
-    Account, Brief, CausedMove, Headline, MainCost, RiskyMoves, ScenarioAnswer, SoleAction,
-    consumer_failure, told_time,
+    Account, Brief, CausedMove, Headline, MainCost, Procedure, RiskyMoves, ScenarioAnswer,
+    SoleAction, consumer_failure, told_time,
 };
 pub use assignment::{AssignmentCheck, UnknownBroker};
 pub use checkpoint::Checkpoint;

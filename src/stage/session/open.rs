@@ -32,8 +32,6 @@ const EXAMPLE_GROUPS: [&str; 10] = [
 ];
 /// The virtual time by which the example's groups are stable in both systems.
 const EXAMPLE_END_MS: Millis = 10_000;
-/// The text of a step has a size limit, which this many bytes of group ids stay within, even if all are escaped.
-const ID_BYTES_PER_STEP: usize = 100_000;
 
 impl Session {
     /// Three healthy brokers of the latest kaas, and ten stable groups with two committing consumers each.
@@ -130,10 +128,8 @@ pub fn interpret_volume(
             .and_then(|cluster| cluster.process(cluster.file_view()?.coordinator(id)?));
         process.is_some_and(|(is_up, _)| is_up)
     });
-    let longest = groups.iter().map(|id| id.len()).max().unwrap_or_default();
-    for groups in groups.chunks(ID_BYTES_PER_STEP.div_ceil(longest + 1)) {
-        let step = WrittenStep::from(ClusterStep::add_groups(groups));
-        interpreter.apply(&step.into_json().to_text())?;
+    if !groups.is_empty() {
+        interpreter.apply_own(WrittenStep::from(ClusterStep::add_groups(groups)).into_json())?;
     }
     Ok(interpreter)
 }

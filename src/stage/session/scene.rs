@@ -326,10 +326,7 @@ impl Scene {
     }
 
     fn mark_sweeps(&mut self, events: &[Event]) {
-        let sweeps = events.iter().filter(|event| {
-            matches!(event.what, EventKind::GroupLost { .. } | EventKind::GroupRelinquished { .. })
-        });
-        for event in sweeps {
+        for event in events.iter().filter(|event| is_sweep(event)) {
             let index =
                 self.groups.binary_search_by(|group| Some(&group.id).cmp(&event.group.as_ref()));
             if let Some(group) = index.ok().and_then(|index| self.groups.get_mut(index)) {
@@ -495,6 +492,10 @@ pub(super) const fn health(is_up: bool, is_draining: bool) -> Health {
         (true, true) => Health::Draining,
         (true, false) => Health::Alive,
     }
+}
+
+pub(super) const fn is_sweep(event: &Event) -> bool {
+    matches!(event.what, EventKind::GroupLost { .. } | EventKind::GroupRelinquished { .. })
 }
 
 pub(super) fn is_manual_write(event: &Event) -> bool {

@@ -9,6 +9,7 @@ use orrery_model::kaas::controller::Decision;
 use orrery_model::protocol::version::Version;
 use orrery_scenario::summary::RunSummary;
 use orrery_scenario::value::ForJavaScript;
+use orrery_session::scripted::{EditMove, Swept};
 use orrery_verify::explore::Report;
 use serde::Serialize;
 
@@ -46,6 +47,25 @@ impl DeploymentComparison {
     pub fn new(runs: deployment::DeploymentComparison, lang: Locale) -> Self {
         Self { answer: Answer::new(runs.answer(), lang), runs }
     }
+}
+
+/// What `Cluster.edit` has done, once the cluster is at rest.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct Edited {
+    /// Sorted by group id. A group that has moved away and back is not listed.
+    pub moved: Vec<EditMove>,
+    /// Only the brokers that have dropped a group. One that is killed or removed loses its memory without a sweep.
+    pub swept: Vec<Swept>,
+    pub answer: Answer,
+}
+
+/// Two scenarios side by side.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct ScenarioComparison {
+    /// Its `costs` have a column for each scenario, and `worse` is `"first"` or `"second"` if one is.
+    pub answer: Answer,
 }
 
 /// A scenario's run.

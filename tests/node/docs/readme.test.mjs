@@ -33,14 +33,18 @@ test("the JavaScript examples of both READMEs compile as strict TypeScript", () 
 test("the package's TypeScript programs compile in strict mode, and do what their headings say", () => {
   const volume = JSON.stringify(join(tests, "snapshots/healthy.tar"));
   const programs = compilePrograms(blocks(read("npm/README.md").replaceAll('"/data"', volume), "ts"));
-  assert.equal(programs.length, 4);
+  assert.equal(programs.length, 7);
   const cwd = folder();
-  const [plan, kill, sweep, restart] = programs.map((program) =>
+  const [plan, kill, edit, ignored, restart, procedures, states] = programs.map((program) =>
     execFileSync(process.execPath, [program], { cwd, encoding: "utf8" }),
   );
   assert.match(plan, /^.* groups /);
   assert.match(readFileSync(join(cwd, "plan.svg"), "utf8"), /<svg .*<\/svg>/s);
   assert.match(kill, /^kaas-1 .* had no consumer for 3 s\n/);
-  assert.match(sweep, /^(kaas-1 dropped .+, which moved to kaas-0\n)+$/);
+  assert.match(edit, /^[\w-]+: kaas-\d to kaas-\d, by hash$/m);
+  assert.match(edit, /^kaas-\d dropped \S/m);
+  assert.match(ignored, /^(kaas-\d not-newer\n)+$/);
+  assert.match(procedures, /^neither drain and pin/);
+  assert.match(states, /^JoinGroup NONE .*\nSyncGroup NONE .*\nHeartbeat ILLEGAL_GENERATION .*\nLeaveGroup NONE /m);
   assert.match(restart, /^kaas /);
 });

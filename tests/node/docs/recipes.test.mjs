@@ -20,7 +20,7 @@ test("recipes in JavaScript", () => {
   const said = blocks("js").map((code, at) => {
     const script = join(place, `${at}.mjs`);
     // A folder of its own has no package: it is named by its file.
-    writeFileSync(script, here(code).replace(/"kaas-orrery"/g, JSON.stringify(join(home, "dist/node.js"))));
+    writeFileSync(script, here(code).replace(/"kaas-orrery(?:\/(\w+))?"/g, (_, entry = "node") => JSON.stringify(join(home, `dist/${entry}.js`))));
     const { status, stdout, stderr } = spawnSync(process.execPath, [script], { cwd: place, encoding: "utf8" });
     // These snapshots show a restart under running groups, so the recipe that is a gate cannot tell.
     assert.equal(status, /diff\(before, after.*process\.exitCode/s.test(code) ? 2 : 0, stderr);

@@ -17,6 +17,7 @@ argument-unknown = { $name } has an unknown option "{ $option }"; expected one o
 argument-twice = { $name } has two entries with the path "{ $path }"
 snapshot-missing = the scenario starts from the files of "{ $folder }": pass them as the option "snapshot"
 cluster-assignment = This cluster has no assignment.json that brokers can read. Only kaas has that file.
+cluster-pins-and-assignment = give either pins or assignment, because the file has all pins
 argument-invalid = { $name } is invalid: { $reason }
 
 ## Results

@@ -10,6 +10,10 @@ pub enum Side {
     System(Flavor),
     /// The deployment under one rebalance protocol.
     Protocol { name: &'static str, is_static: bool },
+    /// The first of two scenarios.
+    First,
+    /// The second of them.
+    Second,
     /// The second of two copies.
     After,
     /// The replay of an incident as it happened.
@@ -26,6 +30,8 @@ impl Serialize for Side {
                 serializer.collect_str(&format_args!("{name}-static"))
             }
             Self::Protocol { name, .. } => serializer.serialize_str(name),
+            Self::First => serializer.serialize_str("first"),
+            Self::Second => serializer.serialize_str("second"),
             Self::After => serializer.serialize_str("after"),
             Self::Original => serializer.serialize_str("original"),
             Self::Fixed => serializer.serialize_str("fixed"),

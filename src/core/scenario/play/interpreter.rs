@@ -45,6 +45,8 @@ pub enum RunError {
 pub struct ClusterAnswer {
     /// The name of the request, or its number.
     request: String,
+    /// The request's API, such as `JoinGroup`.
+    api: &'static str,
     /// The virtual time in ms at which the broker answered.
     at: Millis,
     /// It has Kafka's field names for the request's version. Error codes are names.
@@ -93,7 +95,15 @@ impl Interpreter {
     /// # Errors
     /// The step is invalid or the simulation rejects it. The state is then unchanged.
     pub fn apply(&mut self, step: &str) -> Result<(), RunError> {
-        let source = read_json(step)?;
+        self.apply_parsed(read_json(step)?, step.len())
+    }
+
+    /// Like [`Self::apply`], for a step that the product has made. It can have any size.
+    pub fn apply_own(&mut self, step: Json) -> Result<(), RunError> {
+        self.apply_parsed(step, 0)
+    }
+
+    fn apply_parsed(&mut self, source: Json, bytes: usize) -> Result<(), RunError> {
         let action = self.parse(&source)?;
         action
             .apply(crate::written::poll_variation_percent(&source), &mut self.simulation, None)
@@ -101,7 +111,7 @@ impl Interpreter {
             ModelError::InvalidRequestStep { reason } => invalid(&Path::Root, &source, reason),
             error => error.into(),
         })?;
-        self.journal.push(self.simulation.now(), step);
+        self.journal.push(self.simulation.now(), source.clone(), bytes);
         if let Action::Request(request) = &action {
             self.parser.remember(request);
         } else if let Action::Client { id, command } = &action {
@@ -172,6 +182,7 @@ impl Interpreter {
         let response = wire::response(&envelope.response, version, false);
         ClusterAnswer {
             request: name.map_or_else(|| envelope.request.to_string(), str::to_owned),
+            api: envelope.response.name(),
             at: envelope.at,
             response: ForJavaScript(response),
             error: Some(envelope.response.error()).filter(|error| *error != ErrorCode::None),

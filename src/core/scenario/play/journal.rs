@@ -1,20 +1,22 @@
 //! The steps that an [`Interpreter`](super::interpreter::Interpreter) has applied, so that they can be replayed.
 
+use std::sync::Arc;
+
 use orrery_model::base::cast::usize_of;
 use orrery_model::base::json::Json;
 use orrery_model::base::time::Millis;
 
 use crate::value::text_of;
 use crate::written::{ClusterStep, WrittenStep};
-use crate::{FileLimits, Scenario, ScenarioBuilder, read_json};
+use crate::{FileLimits, Scenario, ScenarioBuilder};
 
-/// A journal keeps no more steps than fit in a scenario file, so a long run needs no more memory.
+/// A journal keeps no more steps than fit in a scenario file. Only the bytes of a script's own steps count.
 #[derive(Clone, Debug)]
 pub struct Journal {
     /// The scenario before the first step.
     start: Scenario,
-    /// The time and the JSON text of each step that was kept.
-    steps: Vec<(Millis, String)>,
+    /// Each step that was kept, with its time.
+    steps: Vec<(Millis, Arc<Json>)>,
     count: usize,
     bytes: usize,
 }
@@ -24,12 +26,12 @@ impl Journal {
         Self { start, steps: Vec::new(), count: 0, bytes: 0 }
     }
 
-    pub(super) fn push(&mut self, at: Millis, step: &str) {
+    pub(super) fn push(&mut self, at: Millis, step: Json, bytes: usize) {
         self.count = self.count.saturating_add(1);
-        self.bytes = self.bytes.saturating_add(step.len());
+        self.bytes = self.bytes.saturating_add(bytes);
         let limits = FileLimits::ORDINARY;
         if self.count <= usize_of(limits.steps) && self.bytes <= limits.bytes {
-            self.steps.push((at, step.to_owned()));
+            self.steps.push((at, step.into()));
         }
     }
 
@@ -44,8 +46,8 @@ impl Journal {
             return None;
         }
         let mut builder = ScenarioBuilder::new(self.start.head.clone());
-        for (at, text) in &self.steps {
-            builder.push(*at, &without_touch(read_json(text).ok()?)).ok()?;
+        for (at, step) in &self.steps {
+            builder.push(*at, &without_touch(Json::clone(step))).ok()?;
         }
         Some(Scenario { source: self.start.source.clone(), ..builder.finish() })
     }

@@ -126,7 +126,7 @@ impl Session {
         self.presented_actions().take_while(|index| *index < self.actions_started()).collect()
     }
 
-    fn total_scope(&self) -> Scope {
+    pub(super) fn total_scope(&self) -> Scope {
         let presented = self.presented_so_far();
         let first = presented.first().copied();
         first

@@ -33,10 +33,14 @@ pub struct Account {
 /// A run in a comparison.
 pub(super) struct Compared<'s> {
     pub(super) name: Message,
+    /// By default it is the system, if the runs differ in that.
+    pub(super) side: Option<Side>,
     pub(super) session: &'s Session,
     /// The index of its first action that counts.
     pub(super) first: usize,
     pub(super) summary: RunSummary,
+    /// The same run at other phases of the timers.
+    pub(super) repeats: Vec<Self>,
 }
 
 impl Account {
@@ -115,9 +119,11 @@ impl Session {
         let runs =
             Vec::from_iter([kaas.clone()].into_iter().chain(kafka).map(|summary| Compared {
                 name: value::name(summary.run.flavor().name()),
+                side: None,
                 session: self,
                 first: scope.first,
                 summary,
+                repeats: Vec::new(),
             }));
         let Account { answer, narration, .. } = compare(&runs, Some(kaas.subject.clone()));
         let differing = narration.rows.iter().take(narration.differing);
@@ -164,9 +170,11 @@ impl<'s> Compared<'s> {
     ) -> Self {
         Self {
             name,
+            side: None,
             session,
             first: scope.first,
             summary: RunSummary::new(session, session.primary(), scope, group),
+            repeats: Vec::new(),
         }
     }
 
@@ -180,7 +188,8 @@ fn variants(runs: &[Compared<'_>]) -> Vec<(&'static str, &'static str)> {
     let [own, other] = runs else { return Vec::new() };
     let [ours, theirs] = [own, other]
         .map(|run| run.session.actions().iter().map(|action| (action.at, &action.steps)));
-    let is_alike = own.flavor() == other.flavor() && ours.eq(theirs);
+    // Runs with sides of their own are separate scenarios, which can differ in anything.
+    let is_alike = own.side.is_none() && own.flavor() == other.flavor() && ours.eq(theirs);
     let changes = own.summary.design.changes();
     changes
         .filter(|(rule, variant)| is_alike && other.summary.design.get(rule) != Some(variant))
@@ -210,6 +219,9 @@ fn metrics(runs: &[Compared<'_>], variants: &[(&str, &str)]) -> Vec<Metric> {
         HARMS.into_iter().partition(|harm| harm.is_lasting());
     let expected = variants.iter().flat_map(|(rule, _)| prevented_by(rule));
     let mut all = Vec::from_iter(lasting.into_iter().chain(expected.copied()));
+    let passing = passing.into_iter().chain([Metric::LongestOutage]);
+    // Without a changed rule, what consumers feel comes before where groups are.
+    all.extend(passing.clone().filter(|_| variants.is_empty()));
     // Two systems place groups differently in any case, and so do two clusters with other groups.
     let groups =
         |run: &Compared<'_>| (run.summary.group.is_none(), run.summary.harms.unavailable.1);
@@ -218,7 +230,7 @@ fn metrics(runs: &[Compared<'_>], variants: &[(&str, &str)]) -> Vec<Metric> {
         all.extend([Metric::Moves, Metric::StaleGroups]);
         all.extend([Metric::BusiestAfterwards, Metric::Busiest].into_iter().filter(|_| is_alike));
     }
-    all.extend(passing.into_iter().chain([Metric::LongestOutage]));
+    all.extend(passing);
     let mut metrics = Vec::new();
     for metric in all {
         let is_comparable = match metric {
@@ -247,8 +259,10 @@ pub(super) fn compare(runs: &[Compared<'_>], subject: Option<Message>) -> Accoun
             ([_, ..], _) if run.summary.design.is_kaas() => value::name(Flavor::Kaas.name()),
             _ => run.name.clone(),
         };
-        let side = (!has_one_system(runs)).then(|| Side::System(run.flavor()));
-        Column::of(name, side, run.session.trace_of(&run.summary, run.first, &metrics))
+        let side = run.side.or((!has_one_system(runs)).then(|| Side::System(run.flavor())));
+        let all = [run].into_iter().chain(&run.repeats);
+        let runs = all.map(|own| own.session.trace_of(&own.summary, own.first, &metrics));
+        Column { name, side, runs: runs.collect() }
     };
     let mut narration = narrate(Table::from_iter(runs.iter().enumerate().map(column)), &metrics);
     let obstacle = runs.iter().find_map(obstacle);

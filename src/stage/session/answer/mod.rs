@@ -17,6 +17,7 @@ mod limit;
 mod measures;
 mod narration;
 mod offsets;
+mod procedure;
 mod reason;
 mod releases;
 mod report;
@@ -41,10 +42,12 @@ use orrery_scenario::Flavor;
 
 use self::limit::Limit;
 use self::run_summary::RunSummary;
+use self::scope::{Extent, Scope};
 use crate::{Outcome, Session, keys};
 
 pub use self::brief::{Brief, MainCost};
 pub use self::comparison::Account;
+pub use self::procedure::Procedure;
 pub use self::report::ScenarioAnswer;
 pub use self::risky_moves::{CausedMove, RiskyMoves};
 pub use self::sole_action::SoleAction;
@@ -94,8 +97,26 @@ impl Session {
         group: Option<&str>,
         followed: Option<&str>,
     ) -> Option<Headline> {
+        self.headline_of(self.scope(), group, followed)
+    }
+
+    /// The answer for the actions with these indexes, which end with the last one.
+    pub(crate) fn answer_for(&self, actions: Vec<usize>) -> Option<Answer> {
+        let scope = match actions.as_slice() {
+            [first, _, ..] => self.scope_from(*first, Extent::Run(actions)),
+            _ => self.last_action(),
+        };
+        Some(self.headline_of(scope, None, None)?.answer)
+    }
+
+    fn headline_of(
+        &self,
+        scope: Option<Scope>,
+        group: Option<&str>,
+        followed: Option<&str>,
+    ) -> Option<Headline> {
         let mut losses = BTreeMap::new();
-        let (answer, brief, summaries) = match self.scope() {
+        let (answer, brief, summaries) = match scope {
             None => (self.initial_outage()?, None, Vec::new()),
             Some(scope) => {
                 let all = RunSummary::new(self, self.primary(), &scope, None);

@@ -59,9 +59,10 @@ fn a_branch_with_other_actions_is_not_explained_by_its_rule() {
     let answer = contrast(&killed, &example());
     assert_eq!(
         answer.conclusion.text(),
-        "This run is worse than Other, with 7 coordinator moves instead of 0"
+        "This run is worse than Other, with 126 partition-seconds without a consumer instead of 0"
     );
-    assert_eq!(answer.reason, None);
+    let reason = answer.reason.unwrap().text();
+    assert!(reason.contains("must rebalance") && !reason.contains("divisor"), "{reason}");
     let crashed = after(&example(), [consumer("billing-2", Command::Crash)]);
     let conclusion = contrast(&crashed, &example()).conclusion.text();
     assert!(conclusion.starts_with("This run is worse than Other, with 1"), "{conclusion}");

@@ -45,6 +45,7 @@ mod reason_judge;
 mod reasons;
 mod recorded;
 mod saving;
+mod scripted;
 mod story;
 mod support;
 mod versions;

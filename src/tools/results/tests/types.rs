@@ -22,8 +22,8 @@ import type { Assignment, DesignRules } from "./types.js";
 /** The named values of a sentence. */
 export type MessageArgs = Record<string, string | number>;
 
-/** A system of `twins`, a run of `compareDeployment`, the second snapshot of `diff`, or a run of a replay. */
-export type Side = Flavor | "after" | "original" | "fixed" | `${RebalanceProtocol}${"" | "-static"}`;
+/** A system or scenario of `twins`, a run of `compareDeployment`, the second snapshot of `diff`, or a run of a replay. */
+export type Side = Flavor | "first" | "second" | "after" | "original" | "fixed" | `${RebalanceProtocol}${"" | "-static"}`;
 "#;
 
 struct Declarations(Config, BTreeMap<String, (TypeId, String)>);
@@ -114,6 +114,8 @@ fn the_types_of_the_package_are_those_of_the_results() {
         simulation::DeploymentComparison,
         simulation::RunReport,
         simulation::Impact,
+        simulation::Edited,
+        simulation::ScenarioComparison,
         simulation::Recompute,
         ClusterEvent,
         ClusterAnswer,

@@ -118,10 +118,7 @@ impl Cluster {
 
     fn collect_groups(&self) -> BTreeSet<Arc<str>> {
         let mut ids: BTreeSet<Arc<str>> = BTreeSet::new();
-        let loaded = self
-            .in_force()
-            .filter(|own| self.reference().is_none_or(|file| !Arc::ptr_eq(file, own)));
-        for view in self.reference().into_iter().chain(loaded) {
+        if let Some(view) = self.reference() {
             let entries = &view.assignment().consumer_groups;
             ids.extend(entries.iter().map(|entry| entry.group_id.clone()));
         }

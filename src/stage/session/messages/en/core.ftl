@@ -137,6 +137,9 @@ session-no-variant = Rule "{ $rule }" has no variant "{ $variant }". Its variant
 session-no-interval = { $rule } must be a number of milliseconds up to { $most }, and not "{ $variant }".
 # shared
 session-no-change = This would change nothing.
+session-unknown-groups = The cluster does not know these groups, so check their spelling: { $groups }.
+session-unchanged = Nothing has changed
+session-no-replay = An edit simulates the earlier steps again, so they must fit in a scenario: at most 5,000 steps and 1 MiB, and no touch that names a broker.
 session-no-new-group = All of these groups already exist.
 session-last-broker = A cluster needs at least one broker.
 session-other-system = Only { $other } has this action; { $system } has no equivalent.

@@ -234,6 +234,7 @@ ranking-no-kip848 = kaas has no KIP-848 run, because it does not serve ConsumerG
 contrast-by-chance = These counts are for this cluster's groups, and other group ids give others. Change the design also compares thousands.
 contrast-name = “{ $name }”
 contrast-design = This design
+contrast-other-cluster = The scenarios have different brokers or groups, which can explain a difference too.
 
 ## Actions
 

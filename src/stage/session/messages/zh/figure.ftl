@@ -213,6 +213,7 @@ ranking-no-kip848 = kaas 不处理 ConsumerGroupHeartbeat，因此没有 KIP-848
 contrast-by-chance = 这些数字只针对本集群的组，换一批组 ID 会得到不同的结果。“更改设计”还会比较数千个组。
 contrast-name = “{ $name }”
 contrast-design = 此设计
+contrast-other-cluster = 两个场景的 broker 或组不同，这也可能是差别的原因。
 
 ## Actions
 
