@@ -696,7 +696,8 @@ export class Cluster<State extends ClusterState | KafkaClusterState = ClusterSta
 
 /**
  * The changes of {@link Cluster.edit}. They are made one broker at a time, and the cluster reacts to each before the next.
- * The order is: write `assignment`, add `brokers`, start and then kill for `alive`, remove `brokers`, write `pins`.
+ * The order is: write `assignment`, remove and then add `brokers`, start and then kill for `alive`, write `pins`.
+ * If no running broker would be left, the removals follow the kills.
  */
 export interface ClusterEdit {
   /** The ids of all brokers, or their number. With kaas' ids, a number means `kaas-0` and the following, as in a StatefulSet. */

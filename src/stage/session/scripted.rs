@@ -24,7 +24,7 @@ use crate::{ActionKind, Edit, NewGroups, Scene, Session, SessionError, keys};
 
 const NAMES_MAX: usize = 5;
 
-/// What a cluster is to have afterwards. The changes are made in the order of these fields.
+/// What a cluster is to have afterwards.
 #[derive(Clone, Debug, Default)]
 pub struct ClusterEdit {
     /// The whole `assignment.json`. Its version is raised so that brokers load it.
@@ -150,7 +150,7 @@ impl Editor {
 }
 
 impl Session {
-    /// Makes one of the page's edits after the other. Brokers come before they go, so that some always run.
+    /// Makes one of the page's edits after the other.
     fn changed(&self, edit: &ClusterEdit, active: &[Arc<str>]) -> Result<Self, SessionError> {
         let (old, new) = (self.brokers(), self.wanted_brokers(edit.brokers.as_ref())?);
         let named =
@@ -165,6 +165,12 @@ impl Session {
         let mut edits = Vec::from_iter(
             edit.assignment.clone().map(|text| Edit::WriteAssignment { text, raise_version: true }),
         );
+        let mut removed =
+            old.iter().rev().filter(|id| !new.contains(id)).cloned().map(Edit::RemoveBroker);
+        // As in a plan, brokers go first, unless none would be left to take their groups.
+        if old.iter().any(|id| new.contains(id) && health(id) == Health::Alive) {
+            edits.extend(&mut removed);
+        }
         let added = new.iter().filter(|id| !old.contains(id));
         edits.extend(added.cloned().map(Some).map(Edit::AddBroker));
         let started =
@@ -173,9 +179,7 @@ impl Session {
         let killed =
             new.iter().filter(|id| is_wanted(id) == Some(false) && health(id) != Health::Dead);
         edits.extend(killed.cloned().map(Edit::Kill));
-        edits.extend(
-            old.iter().rev().filter(|id| !new.contains(id)).cloned().map(Edit::RemoveBroker),
-        );
+        edits.extend(removed);
         let mut pins = BTreeMap::<_, Vec<_>>::new();
         for (group, broker) in &edit.pins {
             pins.entry(broker.clone()).or_default().push(group.clone());

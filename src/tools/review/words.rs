@@ -6,7 +6,7 @@ use orrery_measure::answer::{Amount, Tone};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::sort::Sort;
-use orrery_model::protocol::design::{CommitCheck, Fallback, Rules};
+use orrery_model::protocol::design::{self, CommitCheck, Fallback, Rules, topic_of};
 use orrery_model::protocol::version::Version;
 use orrery_scenario::overridden_rules;
 use orrery_session::{DesignChange, TimedDesign};
@@ -251,6 +251,10 @@ impl Review {
         let limits = [
             (keys::REVIEW_LIMIT_READS, proposals.reads_more()),
             (keys::REVIEW_LIMIT_COMMIT_SYNC, proposals.commit_check == CommitCheck::Member),
+            (
+                keys::REVIEW_LIMIT_ONE_DOWN,
+                proposals.changes().any(|(id, _)| topic_of(id) == Some(design::Topic::Placement)),
+            ),
             (keys::REVIEW_LIMIT_UNLISTED, proposals.fallback != Fallback::BySlot),
             (keys::REVIEW_LIMIT_TIMERS, design.intervals != TimedDesign::default().intervals),
             (keys::REVIEW_LIMIT_STARTUP, changes_startup(design.design)),

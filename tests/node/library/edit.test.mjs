@@ -41,6 +41,17 @@ test("on a snapshot, a broker's return makes its fallback sweep", () => {
   assert.match(back.answer.conclusion, /^kaas-1 started/);
 });
 
+test("a number of brokers means the ordinals of a plan, and all brokers can be replaced", async () => {
+  const gapped = await readVolume(join(tests, "snapshots/messy.tar"));
+  assert.deepEqual(
+    new Cluster({ volume: gapped }).edit({ brokers: 6 }).moved,
+    plan(gapped, { scale: 6 }).moved.map(facts),
+  );
+  const cluster = fresh();
+  cluster.edit({ brokers: ["kaas-8"] });
+  assert.deepEqual(new Set(placed(cluster).values()), new Set(["kaas-8"]));
+});
+
 test("a new cluster needs no option, and lists the groups that end elsewhere", () => {
   const [cluster, alive] = [fresh(), ["kaas-2", "kaas-7"]];
   const before = placed(cluster);

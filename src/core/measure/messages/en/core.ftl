@@ -236,13 +236,16 @@ explain-no-rows = The assignment lists no brokers.
 explain-preferred-alive = { $broker } is alive, so the hash selects it.
 explain-preferred-down = { $broker } is { $state }.
 explain-alternate = { $rule ->
-    [by-slot] Slot { $slot } mod
-    [by-id] { $hash } mod
-   *[other] The index by the rule { $rule } among
-} { $alive ->
-    [one] 1 alive broker
-   *[other] { $alive } alive brokers
-} = { $index }: the fallback broker is { $broker }.
+    [by-slot] Slot { $slot } mod { $alive ->
+        [one] 1 alive broker
+       *[other] { $alive } alive brokers
+    } = { $index }:
+    [by-id] { $hash } mod { $alive ->
+        [one] 1 alive broker
+       *[other] { $alive } alive brokers
+    } = { $index }:
+   *[other] By the rule { $rule },
+} the fallback broker is { $broker }.
 # shared
 explain-score = Rendezvous hashing scores each alive broker by the XXH64 of the group's id and the broker's id. { $broker } has the highest score.
 explain-nobody-alive = No broker is alive, so the hash selects none.

@@ -182,10 +182,10 @@ explain-preferred-down = { $broker } { $state ->
     *[gone] 已离开
  }。
 explain-alternate = { $rule ->
-    [by-slot] 槽位 { $slot } mod { $alive } 个存活 broker
-    [by-id] { $hash } mod { $alive } 个存活 broker
-   *[other] 规则 { $rule } 在 { $alive } 个存活 broker 中选出的序号
-} = { $index }：后备 broker 是 { $broker }。
+    [by-slot] 槽位 { $slot } mod { $alive } 个存活 broker = { $index }：
+    [by-id] { $hash } mod { $alive } 个存活 broker = { $index }：
+   *[other] 按规则 { $rule }，
+}后备 broker 是 { $broker }。
 explain-score = Rendezvous 哈希用组 ID 与 broker ID 的 XXH64 为每个存活的 broker 打分。{ $broker } 得分最高。
 explain-nobody-alive = 没有存活的 broker，哈希无从选择。
 explain-answer-agrees = 协调器是 { $broker }；固定条目与哈希一致。

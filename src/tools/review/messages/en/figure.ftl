@@ -185,12 +185,13 @@ review-searched = { $holding ->
     [one] The other guarantee holds.{" "}
    *[other] The other { $holding } guarantees hold.{" "}
 }Every order of up to { $depth } events was searched: { $offsets } states of one group's offsets on two brokers, and { $ownership } states of two groups' coordinators on three.
-review-upgrade-agreed = Old and new brokers agree on every group's coordinator. Each broker has the new behaviour only after its own restart, and a cluster with both kinds was not simulated.
+review-upgrade-agreed = While only one broker is down, old and new brokers agree on every group's coordinator. Each broker has the new behaviour only after its own restart, and a cluster with both kinds was not simulated.
 review-upgrade-disputed = While old and new brokers run side by side, they disagree on the coordinator of { $count } of { $total } groups. Such a group can be accepted by two brokers, or by none. A pin protects it only until its broker restarts.
 review-upgrade-generated = While old and new brokers run side by side, they disagree on the coordinator of { $count } of { $total } groups, and of { $percent } % of the generated ones. Such a group can be accepted by two brokers, or by none. A pin protects it only until its broker restarts.
 review-limit-reads = The time of the extra reads is not simulated. Each read is assumed to return the latest file, and no other broker writes between a broker's read and its write.
 review-limit-commit-sync = Applications that handle a refused commit are not simulated. On kaas patched with this check, commitSync() threw at every move.
 review-limit-unlisted = A stopped broker is listed as dead here. On real kaas a deleted pod is often not listed at all, and the fallback then plays no part.
+review-limit-one-down = Each event has at most one broker down. The design can differ from kaas in other ways when several are.
 review-limit-repeats = Repeated records are not compared, because the time since the last commit decides them.
 review-limit-timers = The load that the periodic tasks put on brokers and the volume is not simulated.
 review-limit-startup = The start of a cluster is not simulated, so the rule for it was not compared.

@@ -160,12 +160,13 @@ review-searched = { $holding ->
     [0] {""}
    *[other] 其余 { $holding } 项保证成立。
 }已搜索最多 { $depth } 个事件的所有顺序：一个组在两个 broker 上的 Offset 共 { $offsets } 个状态，两个组在三个 broker 上的协调器共 { $ownership } 个状态。
-review-upgrade-agreed = 新旧 broker 对每个组的协调器判断一致。每个 broker 只有在自己重启后才具有新行为，未模拟新旧 broker 并存的集群。
+review-upgrade-agreed = 只有一个 broker 停止时，新旧 broker 对每个组的协调器判断一致。每个 broker 只有在自己重启后才具有新行为，未模拟新旧 broker 并存的集群。
 review-upgrade-disputed = 新旧 broker 同时运行期间，它们对 { $total } 个组中 { $count } 个的协调器判断不一致。这样的组可能被两个 broker 接受，也可能不被任何 broker 接受。固定项只在它的 broker 重启之前起保护作用。
 review-upgrade-generated = 新旧 broker 同时运行期间，它们对 { $total } 个组中 { $count } 个的协调器判断不一致，在生成的组中占 { $percent }%。这样的组可能被两个 broker 接受，也可能不被任何 broker 接受。固定项只在它的 broker 重启之前起保护作用。
 review-limit-reads = 未模拟额外读取所需的时间。假定每次读取都返回最新的文件，且一个 broker 读取与写入之间没有其他 broker 写入。
 review-limit-commit-sync = 未模拟应用如何处理被拒绝的提交。在加入此校验的 kaas 上，commitSync() 在每次迁移时都抛出异常。
 review-limit-unlisted = 这里停止的 broker 被列为已宕机。在真实的 kaas 上，被删除的 Pod 常常根本不被列出，此时后备规则不起作用。
+review-limit-one-down = 每个事件中最多只有一个 broker 停止。多个 broker 同时停止时，该设计与 kaas 可能还有其他差别。
 review-limit-repeats = 不比较重复处理的记录，因为它们取决于距上次提交的时间。
 review-limit-timers = 未模拟周期任务给 broker 和卷带来的负载。
 review-limit-startup = 未模拟集群的启动，因此没有比较启动时的规则。
