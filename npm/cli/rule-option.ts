@@ -10,7 +10,8 @@ export interface RuleFlags {
   rule?: string[];
 }
 
-export const ruleOption = () => new Option("--rule <rule=value>", sentence("help-rule")).argParser(collect);
+export const ruleOption = () =>
+  new Option("--rule <rule=value>", sentence("help-rule", { proposals: core().proposals() })).argParser(collect);
 
 /** Checks the rules before any file is read, so that no error in them is blamed on a file. */
 export function parseRules({ rule: flags = [] }: RuleFlags): Record<string, string | number> {

@@ -47,7 +47,7 @@ pub fn check_rule(rule: &str, value: &str) -> Result<(), JsValue> {
 #[must_use]
 pub fn proposals() -> String {
     let line = |(rule, variant)| {
-        format!("  {rule}={variant}: {}", variant_name(rule, variant).text_in(locale()))
+        format!("{rule}={variant}: {}", variant_name(rule, variant).text_in(locale()))
     };
     Vec::from_iter(proposed_variants().map(line)).join("\n")
 }

@@ -1,5 +1,4 @@
 import { Command } from "commander";
-import { core } from "../../lib/core.js";
 import { compareDesignWithProgress } from "../../lib/design.js";
 import { sentence } from "../../lib/messages.js";
 import { opened } from "../../lib/output.js";
@@ -29,7 +28,7 @@ type Options = OutputOptions & RuleFlags & VersionFlag & { failOn?: string[] };
 export function twinCommand(): Command {
   return new Command("twin")
     .summary(sentence("help-twin"))
-    .description(sentence("help-twin-details", { proposals: core().proposals() }))
+    .description(sentence("help-twin-details"))
     .argument("<file>", sentence("help-twin-file"))
     .argument("[other]", sentence("help-twin-other"))
     .addOption(versionOption())

@@ -85,7 +85,7 @@ test("a proposal and a restore imply no gate, and say what they did", () => {
   assert.match(cli(0, restore, { cwd }).stdout, /^The restore of 1 group is prepared/);
   assert.match(cli(1, [...restore, "--fail-on=worse"], { cwd }).stdout, /^Failed/);
   const deleted = ["before", "after"].map((name) => `defaults/edited/backlog/${name}`);
-  assert.match(cli(1, ["diff", ...deleted, "--restore", folder()], { cwd }).stdout, /^Failed: No restore was written/);
+  assert.match(cli(1, ["diff", ...deleted, "--restore", folder()], { cwd }).stdout, /^Failed: There is no restore/);
 });
 
 test("a check that needs modification times gives 2 without them", () => {

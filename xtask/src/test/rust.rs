@@ -14,7 +14,7 @@ use crate::{
 /// Modules and tests that take too long for the quick test.
 const SLOW_TESTS: &[&str] = &[
     // So that a new design rule can be tried without its Chinese words.
-    "design::every_word_is_translated",
+    "design::every_word_is_translated_and_every_translation_is_used",
     "deployment::",
     "recorded_deployments::",
     "over_time::",

@@ -132,15 +132,14 @@ help-run-seed = seed for generated member ids, 0 to 2^53-1
 help-run-record = rewrite the files, replacing "?" placeholders with actual values
 help-run-all = also show the notes and assumptions; with --record, replace all expectations
 
-help-twin = compare kaas with Kafka or a design, or two scenarios
+help-twin = compare systems, designs or two scenarios
 help-twin-fail-on = with --rule: "worse" exits with 1 if anything is worse than in kaas
 help-twin-details =
     Runs a scenario in both systems, counts the responses that clients receive, and marks each difference as by design or a defect. In Kafka, a dead broker is replaced after 9 seconds unless it is back by then.
 
     With two scenarios, it says which costs consumers less, such as a drain before a restart or pins to other brokers.
 
-    With --rule, it compares kaas with that design instead, on the cluster of a scenario or of a volume snapshot. It simulates crashes, a rolling restart and scaling, searches for broken guarantees, and checks the upgrade itself. --all adds the costs and the counterexamples. These changes are proposals, except that kaas has adopted offsetsLoad=if-uncached:
-    { $proposals }
+    With --rule, it compares kaas with that design instead, on the cluster of a scenario or of a volume snapshot. It simulates crashes, a rolling restart and scaling, searches for broken guarantees, and checks the upgrade itself. --all adds the costs and the counterexamples.
 
     Exit codes: 0 success, 1 the design is worse (with --fail-on), 2 bad input, no equivalent scenario or a gate that cannot tell, 3 limit reached.
 
@@ -151,7 +150,9 @@ help-twin-details =
 help-twin-file = scenario file for either system; with --rule, also a volume snapshot
 help-twin-other = a second scenario, to compare with the first
 usage-twin-two-files = --rule takes one file; to compare two designs, give each scenario its own rules
-help-rule = a changed rule of kaas, such as offsetsLoad=after-move; repeatable
+help-rule =
+    a changed rule of kaas; repeatable. These are proposed, and kaas has adopted offsetsLoad=if-uncached:
+    { $proposals }
 help-kaas-version = the release of kaas: { $versions } (default: the scenario's or the snapshot's, or else the newest)
 help-running-version = the release of kaas: { $versions } (default: what the image tags or the files show)
 

@@ -138,15 +138,14 @@ help-run-seed = 生成成员 id 所用的种子，0 到 2^53-1
 help-run-record = 重写文件，用实际值替换 "?" 占位符
 help-run-all = 同时显示说明和假设；与 --record 一起使用时替换所有预期
 
-help-twin = 将 kaas 与 Kafka 或某个设计对比，或对比两个场景
+help-twin = 对比两个系统、两种设计或两个场景
 help-twin-fail-on = 与 --rule 一起使用：若有任何方面比 kaas 差，"worse" 使退出码为 1
 help-twin-details =
     在两个系统中运行场景，统计客户端收到的响应， 并标明每项差异是设计使然还是缺陷。 在 Kafka 中，宕机的 broker 若 9 秒内未恢复即被接替。
 
-    给出两个场景时，它说明哪一个对消费者的代价更小，例如重启前先排空，还是把组固定到其他 broker。
+    给出两个场景时，它说明哪一个对消费者的代价更小， 例如重启前先排空，还是把组固定到其他 broker。
 
-    带 --rule 时，改为在场景或卷快照的集群上将该设计与 kaas 对比： 模拟崩溃、滚动重启和扩缩容，搜索被打破的保证，并检查升级过程本身。 --all 会附上代价和反例。 以下改动都是提案，只有 offsetsLoad=if-uncached 已被 kaas 采纳：
-    { $proposals }
+    带 --rule 时，改为在场景或卷快照的集群上将该设计与 kaas 对比： 模拟崩溃、滚动重启和扩缩容，搜索被打破的保证，并检查升级过程本身。 --all 会附上代价和反例。
 
     退出码：0 成功，1 设计更差（使用 --fail-on 时），2 输入有误、没有对应场景或无法判定，3 达到上限。
 
@@ -157,7 +156,9 @@ help-twin-details =
 help-twin-file = 任一系统的场景文件；带 --rule 时也可以是卷快照
 help-twin-other = 第二个场景，与第一个对比
 usage-twin-two-files = --rule 只接受一个文件；要对比两种设计，请在各自的场景中写明 rules
-help-rule = kaas 的一条改动后的规则，例如 offsetsLoad=after-move；可重复
+help-rule =
+    kaas 的一条改动规则；可重复。 以下是提案，其中 offsetsLoad=if-uncached 已被 kaas 采纳：
+    { $proposals }
 help-kaas-version = kaas 的版本：{ $versions }（默认：场景或快照的版本，否则为最新版本）
 help-running-version = kaas 的版本：{ $versions }（默认：镜像标签或文件表明的版本）
 
