@@ -156,11 +156,6 @@ impl TimedDesign {
         alive_check
     }
 
-    /// Whether the events of a review come at the same times as in kaas, and so after the same commits.
-    pub fn keeps_pace(self) -> bool {
-        self.alive_check_ms() == Self::default().alive_check_ms() && self.slower_by_ms() == 0
-    }
-
     /// How much longer than in kaas a change of brokers can take to reach all brokers: a status report, a liveness check and a file poll.
     pub fn slower_by_ms(self) -> Millis {
         let reaction = |Self { intervals: [status, alive_check, file_poll, _], .. }| {

@@ -93,18 +93,6 @@ impl Placement {
         Ok(Self { hashes, buckets, pinned_brokers, slots })
     }
 
-    /// Loads ids from UTF-8 text in which a line feed ends each id, as [`lines`] reads it.
-    ///
-    /// # Errors
-    /// [`PlacementError::NotUtf8`] for the first invalid id; otherwise as [`Placement::of`].
-    pub fn of_lines(
-        bytes: &[u8],
-        entries: &Entries<'_>,
-        brokers: &Brokers,
-    ) -> Result<Self, PlacementError> {
-        Self::of(lines(bytes)?, entries, brokers)
-    }
-
     /// Loads unpinned ids from their hashes, as computed by [`hash_lines`].
     ///
     /// # Errors
@@ -452,7 +440,7 @@ mod tests {
             }
             let keys = || groups.iter().map(String::as_str);
             let by_keys = Placement::of(keys(), &Entries::none(), &brokers).unwrap();
-            let by_lines = Placement::of_lines(text.as_bytes(), &Entries::none(), &brokers).unwrap();
+            let by_lines = Placement::of(lines(text.as_bytes()).unwrap(), &Entries::none(), &brokers).unwrap();
             prop_assert_eq!(by_keys.hashes(), by_lines.hashes());
             prop_assert_eq!(&by_keys.coordinators(&brokers), &by_lines.coordinators(&brokers));
             prop_assert_eq!(by_keys.coordinators(&brokers), coordinators_of(keys(), &brokers));
