@@ -158,3 +158,12 @@ test("deleting a frozen broker's pod gets a warning, unless the consumers are st
   await page.reload();
   await page.getByText(/^Solved:/).waitFor();
 });
+
+test("on a phone, the next drill begins with its briefing", async (t) => {
+  const { cause, fix } = SOLUTIONS[0];
+  const path = `/#view=learn&learn.tab=drills&learn.flavor=kaas&learn.drill=1&learn.cause=${cause}&learn.fix=${fix}`;
+  const page = await openPage(t, { path, context: PHONE });
+  await button(page, "Continue with drill 2").click();
+  await page.waitForFunction(() => document.querySelector(".drill-head").getBoundingClientRect().top >= 0);
+  await assertInViewport(page.locator(".drill-head + .callout"));
+});

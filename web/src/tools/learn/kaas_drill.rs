@@ -9,7 +9,7 @@ use super::drill_chart::DrillChart;
 use super::{result, solved};
 use crate::app::messages::{keys, locale, say, t, tell};
 use crate::app::route::{Navigation, Options, View};
-use crate::platform::dom;
+use crate::platform::{browser, dom};
 use crate::widgets::answer::{self, Additions};
 use crate::widgets::fold::Fold;
 use crate::widgets::same::Same;
@@ -26,6 +26,10 @@ pub fn KaasDrillPanel(props: &DrillProps) -> Html {
     let is_named = (*drill).as_ref().is_ok_and(|drill| named == Some(drill.cause()));
     // The right answer replaces the buttons, one of which had the focus.
     use_effect_with(is_named, |_| || dom::focus(".drill-cause"));
+    // The button that leads to the next drill is far below its briefing.
+    use_effect_with(seed, |_| {
+        || browser::after_paint(|| dom::find(".drill-head").iter().for_each(dom::bring_into_view))
+    });
     let run = props.options.get("fix").filter(|_| is_named).map(actions);
     let outcome = use_memo((seed, run.clone()), |(_, run)| {
         Some((*drill).as_ref().ok()?.attempt(run.as_ref()?).map(Same::new))
