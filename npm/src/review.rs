@@ -77,8 +77,7 @@ pub fn compare_design(
     let locale = Locale::from_tag(language);
     let svg = comparison.conclusion.as_ref().filter(|_| draws).map(|title| {
         let events = comparison.table.main_outcome().and_then(Picture::of_outcome);
-        let pictures =
-            Vec::from_iter([Picture::Repairs(comparison.table.clone())].into_iter().chain(events));
+        let pictures = Vec::from_iter([comparison.repairs(false)].into_iter().chain(events));
         review::svg(title, &pictures, locale)
     });
     let result = DesignReview::new(comparison, fail_on.is_some(), locale)

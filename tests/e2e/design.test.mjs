@@ -48,7 +48,7 @@ test("a maintainer chooses a repair, reads its side effect, and sends the link",
   const guest = await openPage(t, { url: await copyLink(page) });
   await headline(guest, HOLES).waitFor();
   assert.ok(await choice(guest, AFTER_MOVE).isChecked());
-  await button(guest, "All guarantees").click();
+  await guest.getByRole("button", { name: /other guarantees stay broken/ }).click();
   const how = guest.getByRole("button", { name: /^Show how your design breaks it: A move during a transaction/ });
   await how.click();
   const dialog = guest.getByRole("dialog", { name: /^A move during a transaction/ });
@@ -61,6 +61,27 @@ test("a maintainer chooses a repair, reads its side effect, and sends the link",
   await button(guest, "Play it: kaas-1 crashes").click();
   await region(guest, "kaas' rules").waitFor();
   await guest.getByRole("region", { name: /^Proposal: / }).waitFor();
+});
+
+test("a repair is compared with kaas alone, in the rows that the headline counts, and all of it fits", async (t) => {
+  const page = await openPage(t, { path: "/#cluster.panel=rules" });
+  await choice(page, "Read at every request").click();
+  await headline(page, "“Read at every request” repairs 3 of 4 ways to lose offsets").waitFor();
+  const results = () => page.locator(".design-repairs tbody td:last-child").allTextContents();
+  assert.deepEqual(await results(), ["repaired", "repaired", "repaired", "not repaired"]);
+  for (const row of await page.locator("input[name=cell]").all()) {
+    await row.click();
+    await assertInViewport(page.locator(".design-figure"));
+    await assertInViewport(button(page, "What was not simulated"));
+  }
+  await page.locator("input[name=cell]").first().click();
+  const steps = page.locator(".picture").getByText("The consumer joins on kaas-1");
+  assert.equal(await steps.count(), 0);
+  await button(page, "How it got here").click();
+  await steps.waitFor();
+  await assertAccessible(page);
+  await button(page, "Compare all repairs").click();
+  await page.getByRole("columnheader", { name: "Check who commits" }).waitFor();
 });
 
 test("the table and its figure come before the conclusion, and stay where they are", async (t) => {
@@ -111,7 +132,7 @@ test("a review is presented, and exported as an image", async (t) => {
   await choose(page, "Share", /SVG/);
   assert.match(
     readFileSync(await (await download).path(), "utf8"),
-    /are lost if[\s\S]*>0 of 5<[\s\S]*>EndTxn<[\s\S]*Your design is kaas 0\.3\.7 with/,
+    /are lost if[\s\S]*>0 of 5<[\s\S]*>Memory of kaas-0<[\s\S]*Your design is kaas 0\.3\.7 with/,
   );
 
   await button(page, "Present").click();
@@ -150,8 +171,8 @@ test("a snapshot is compared with its own groups", async (t) => {
   await page.getByRole("banner").getByRole("link", { name: "Cluster", exact: true }).click();
   await openDesign(page);
   await choice(page, "Read at every request").click();
-  await headline(page, /^Your design keeps the stored offsets/).waitFor();
-  await button(page, "Limits").click();
+  await headline(page, /^“Read at every request” repairs/).waitFor();
+  await button(page, "What was not simulated").click();
   await page.getByText(/^A snapshot does not show the brokers' memory/).waitFor();
   await page.keyboard.press("Escape");
   await showSection(page, "Where groups go");

@@ -85,6 +85,8 @@ test("the chosen design is marked, and its cells have the words and the figures 
   await designOldRelease(page);
   await page.getByRole("radio", { name: "Read after each move", exact: true }).click();
   await page.getByRole("radio", { name: "Check who commits", exact: true }).click();
+  await button(page, "Compare all repairs").click();
+  await page.getByRole("columnheader", { name: "Read at every request" }).waitFor();
   const cells = await page.locator(".design-repairs tbody td").allTextContents();
   await showView(page, "Verify");
   await page.getByRole("heading", { name: /^Your design repairs 1 of the 10 guarantees .* breaks 1 other$/ }).waitFor();

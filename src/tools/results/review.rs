@@ -7,9 +7,7 @@ use orrery_measure::answer as source;
 use orrery_model::base::collect::Collect;
 use orrery_model::base::doc::Block;
 use orrery_model::base::messages::{Locale, Localize, Message};
-use orrery_review::{
-    Comparison, Event, EventRows, GuaranteeRow, Metric, Picture, Row, Side, Trend,
-};
+use orrery_review::{Comparison, Event, EventRows, GuaranteeRow, Metric, Row, Side, Trend};
 use orrery_session::DesignChange;
 use orrery_verify::explore::Verdict;
 use orrery_verify::offsets::situation::{Situation, Table};
@@ -243,9 +241,7 @@ impl DesignReview {
                             .filter(|_| has_gate)
                             .map(|own| layout.line(own.clone(), None)),
                     );
-                    blocks.extend(
-                        comparison.blocks(&[Picture::Repairs(comparison.table.clone())], layout),
-                    );
+                    blocks.extend(comparison.blocks(&[comparison.repairs(layout.all)], layout));
                     Box::new(blocks.into_iter())
                 },
             ),

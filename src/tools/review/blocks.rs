@@ -134,15 +134,11 @@ fn judged(verdict: &Message, cause: &Option<Message>, layout: Layout) -> String 
         .join(" ")
 }
 
-fn shown_columns(table: &Table, all: bool) -> impl Iterator<Item = usize> + Clone {
-    (0..table.columns.len()).filter(move |index| all || [0, table.chosen].contains(index))
-}
-
 impl Picture {
     /// Its title, its table, and what the table is based on.
     #[must_use]
     pub fn blocks(&self, layout: Layout) -> Vec<Block> {
-        let (title, columns, rows) = self.as_table(&|own| own.text_in(layout.locale), layout.all);
+        let (title, columns, rows) = self.as_table(&|own| own.text_in(layout.locale));
         let basis = match self {
             Self::Repairs(table) => table.has_real_runs().then(Table::real_details),
             Self::Guarantees(matrix) => matrix.summary(),
@@ -153,18 +149,17 @@ impl Picture {
         blocks
     }
 
-    /// Its title, the headings of its columns, and its rows. Unless `all` are wanted, the repairs are only kaas and the design.
+    /// Its title, the headings of its columns, and its rows.
     pub(crate) fn as_table(
         &self,
         text: &dyn Fn(&Message) -> String,
-        all: bool,
     ) -> (String, Vec<String>, Vec<Vec<String>>) {
         let row = |first: String, cells: Vec<String>| [vec![first], cells].concat();
         match self {
             Self::Repairs(table) => {
                 let [heading, real] = Table::labels();
-                let indexes = shown_columns(table, all);
-                let columns = indexes.clone().filter_map(|index| table.columns.get(index));
+                let indexes = 0..table.columns.len();
+                let columns = table.columns.iter();
                 let situation = |situation: Situation| {
                     let outcomes = columns.clone().filter_map(|own| own.outcome(situation));
                     row(
@@ -175,9 +170,9 @@ impl Picture {
                 let runs = columns
                     .clone()
                     .map(|own| own.real_runs().as_ref().map_or("–".to_owned(), text));
-                let rows = Situation::ALL
+                let rows = table
+                    .situations()
                     .map(situation)
-                    .into_iter()
                     .chain(table.has_real_runs().then(|| row(text(&real), runs.collect())));
                 let names = indexes.map(|index| text(&table.heading(index)));
                 (
@@ -201,6 +196,8 @@ impl Picture {
                 )
             }
             Self::Events(title, sequence) => {
+                // Text has no link to the earlier steps, and room for them.
+                let sequence = sequence.whole.as_deref().unwrap_or(sequence);
                 let cells =
                     |cell: &dyn Fn(&Run) -> String| sequence.runs.iter().map(cell).collect();
                 let event = |(index, sentence): (usize, &Message)| {

@@ -1,11 +1,9 @@
 //! The ranked list of the ways in which a design differs from kaas. The headline and the gate follow from it.
 
-use std::cmp::Ordering;
-
 use orrery_measure::experiment::Weight;
 use orrery_model::base::sort::Sort;
 use orrery_model::protocol::design::CommitCheck;
-use orrery_verify::offsets::situation::{Column, Situation};
+use orrery_verify::offsets::situation::{Change, Column, Outcome, Severity, Situation};
 use serde::Serialize;
 
 use crate::facts::{Facts, Verdicts};
@@ -39,14 +37,6 @@ pub(crate) enum Topic {
 }
 
 pub(crate) type Entry = (Topic, Side);
-
-/// How easily a situation loses offsets.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Exposure {
-    Never,
-    OnCondition,
-    Ordinarily,
-}
 
 /// The most important kind comes first.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
@@ -113,7 +103,7 @@ const fn side(trend: Trend) -> Option<Side> {
     }
 }
 
-/// The most important gain, and the most important cost. For a repair of offsets, a loss that remains is a cost.
+/// The most important gain, and the most important cost.
 pub(crate) fn headline(entries: &[Entry]) -> [Option<Entry>; 2] {
     // A cost that one event lowers and another raises is no gain of the design.
     let is_mixed = |topic: &Topic| {
@@ -123,11 +113,7 @@ pub(crate) fn headline(entries: &[Entry]) -> [Option<Entry>; 2] {
         })
     };
     let gain = entries.iter().find(|(topic, side)| *side == Side::Better && !is_mixed(topic));
-    let is_repair = gain.is_some_and(|(topic, _)| topic.is_about_offsets());
-    let is_cost = |(topic, side): &&Entry| {
-        *side == Side::Worse || (is_repair && *side == Side::Same && topic.is_about_offsets())
-    };
-    [gain.copied(), entries.iter().find(is_cost).copied()]
+    [gain.copied(), entries.iter().find(|(_, side)| *side == Side::Worse).copied()]
 }
 
 impl Facts<'_> {
@@ -169,47 +155,48 @@ impl Facts<'_> {
                 self.pair(event, measure).and_then(|pair| side(pair.trend())) == Some(own)
             }
             (Topic::Offsets(situation), _) => {
-                self.exposures(situation) == whole.exposures(situation)
+                self.severities(situation) == whole.severities(situation)
             }
             _ => self.differences().contains(&entry),
         }
     }
 
     pub(crate) fn of_offsets(&self) -> Vec<Entry> {
-        let exposures = Situation::ALL.map(|situation| self.exposures(situation));
-        if exposures.iter().all(|[_, own]| *own == Exposure::Never) {
+        if self.changes().all(|(_, change)| change == Change::Repaired) {
             return vec![(Topic::AllOffsets, Side::Better)];
         }
-        if exposures.iter().all(|[kaas, own]| kaas == own) {
+        if self.changes().all(|(_, change)| change == Change::Same) {
             return vec![(Topic::AllOffsets, Side::Same)];
         }
-        let sides =
-            Situation::ALL.into_iter().zip(exposures).filter_map(|(situation, [kaas, own])| {
-                let side = match own.cmp(&kaas) {
-                    Ordering::Less => Side::Better,
-                    Ordering::Greater => Side::Worse,
-                    Ordering::Equal if own == Exposure::Never => return None,
-                    Ordering::Equal => Side::Same,
-                };
-                Some((Topic::Offsets(situation), side))
-            });
-        sides.collect()
+        let side = |change| match change {
+            Change::Repaired | Change::Narrowed => Side::Better,
+            Change::Same => Side::Same,
+            Change::Worse => Side::Worse,
+        };
+        self.changes()
+            .map(|(situation, change)| (Topic::Offsets(situation), side(change)))
+            .collect()
+    }
+
+    /// The situations in which kaas or the design loses offsets.
+    pub(crate) fn changes(&self) -> impl Iterator<Item = (Situation, Change)> {
+        Situation::ALL
+            .into_iter()
+            .filter_map(|situation| Some((situation, Change::of(self.severities(situation))?)))
     }
 
     /// For kaas, and then for the design. A loss that only the search finds counts in full.
-    fn exposures(&self, situation: Situation) -> [Exposure; 2] {
+    pub(crate) fn severities(&self, situation: Situation) -> [Severity; 2] {
         let is_own = |both: &&Verdicts<'_>| both.situation() == Some(situation);
         let [kaas_breaks, own_breaks] =
             self.guarantees.iter().find(is_own).map_or([true; 2], |both| both.broken());
-        let exposure = |column: Option<&Column>, is_broken: bool| match column
-            .and_then(|own| own.outcome(situation))
-        {
-            Some(outcome) if outcome.condition_of_loss().is_some() => Exposure::OnCondition,
-            Some(outcome) if outcome.loss.is_none() && !is_broken => Exposure::Never,
-            _ => Exposure::Ordinarily,
+        let severity = |column: Option<&Column>, is_broken: bool| {
+            let outcome = column.and_then(|own| own.outcome(situation));
+            let outcome = outcome.filter(|own| own.loss.is_some() || !is_broken);
+            outcome.map_or(Severity::Ordinarily, Outcome::severity)
         };
         let [kaas, own] = self.offsets;
-        [exposure(kaas, kaas_breaks), exposure(own, own_breaks)]
+        [severity(kaas, kaas_breaks), severity(own, own_breaks)]
     }
 
     /// The worst measure comes first. A cost that follows from the situations or from another cost is left out.

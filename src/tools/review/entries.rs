@@ -61,7 +61,7 @@ impl Picture {
     /// The cells of its table, whose columns are designs.
     #[must_use]
     pub fn entries(&self, locale: Locale) -> Vec<Entry> {
-        let (table, columns, rows) = self.as_table(&|message| message.text_in(locale), true);
+        let (table, columns, rows) = self.as_table(&|message| message.text_in(locale));
         let mut entries = Vec::new();
         for (row, values) in rows.iter().filter_map(|row| row.split_first()) {
             let cells = columns.iter().skip(1).zip(values);

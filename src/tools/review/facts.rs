@@ -187,18 +187,4 @@ impl Facts<'_> {
         let mut pairs = self.pairs.iter().copied();
         pairs.find(|pair| (pair.event, pair.measure) == (event, measure))
     }
-
-    /// The number of guarantees that neither design keeps.
-    pub(crate) fn broken_in_both(&self) -> usize {
-        self.guarantees.iter().filter(|both| both.broken() == [true; 2]).count()
-    }
-
-    /// Whether any event can lose offsets, in kaas and in the design.
-    pub(crate) fn has_risk(&self, measure: Metric) -> [bool; 2] {
-        let pairs = self.pairs.iter().filter(|pair| pair.measure == measure);
-        let counts = pairs.flat_map(|pair| [pair.own, pair.deciding()]);
-        counts.fold([false; 2], |[kaas, own], [more, more_own]| {
-            [kaas || more > 0, own || more_own > 0]
-        })
-    }
 }

@@ -23,6 +23,8 @@ pub struct Line {
     pub tone: Tone,
     pub text: Option<Message>,
     pub details: Details,
+    /// A few words that stand for the line as a link. The costs have none.
+    pub summary: Option<Message>,
 }
 
 /// What a line leads to.
@@ -36,7 +38,11 @@ pub enum Details {
 
 impl Line {
     fn new(lead: Option<Key>, tone: Tone, text: Option<Message>, details: Details) -> Self {
-        Self { lead: lead.map(Message::new), tone, text, details }
+        Self { lead: lead.map(Message::new), tone, text, details, summary: None }
+    }
+
+    fn summarised(self, summary: impl Into<Message>) -> Self {
+        Self { summary: Some(summary.into()), ..self }
     }
 
     /// The whole line as one text.
@@ -61,7 +67,8 @@ impl Facts<'_> {
             keys::REVIEW_LINE_STILL_BROKEN
         };
         let holds =
-            Line::new(Some(keys::REVIEW_LINE_ALL_HOLD), Tone::Ok, None, Details::Guarantees);
+            Line::new(Some(keys::REVIEW_LINE_ALL_HOLD), Tone::Ok, None, Details::Guarantees)
+                .summarised(keys::REVIEW_LINK_ALL_HOLD);
         let guarantees = broken.clone().or_else(|| self.guarantees_line([true; 2], still));
         let of_offsets = [guarantees.or(Some(holds)), upgrade.clone(), Some(costs.clone())];
         let of_placement = [broken, upgrade, Some(self.offsets_line()), Some(costs)];
@@ -74,8 +81,17 @@ impl Facts<'_> {
             .guarantees
             .iter()
             .filter(|both| both.broken() == broken && both.situation().is_none());
-        let faults = first_few(faults.map(|both| fault(both.id())).collect())?;
-        Some(Line::new(Some(lead), Tone::Error, Some(faults), Details::Guarantees))
+        let faults = Vec::from_iter(faults.map(|both| fault(both.id())));
+        let summary = Message::new(match broken {
+            [false, _] => keys::REVIEW_LINK_NEWLY_BROKEN,
+            _ if self.design.is_kaas() => keys::REVIEW_LINK_BROKEN,
+            _ => keys::REVIEW_LINK_STILL_BROKEN,
+        });
+        let summary = summary.with("count", u64_of(faults.len()));
+        Some(
+            Line::new(Some(lead), Tone::Error, Some(first_few(faults)?), Details::Guarantees)
+                .summarised(summary),
+        )
     }
 
     fn upgrade_line(&self) -> Option<Line> {
@@ -85,28 +101,36 @@ impl Facts<'_> {
             (own @ 1.., _) => Message::new(keys::REVIEW_LINE_UPGRADE_COUNT).with("count", own),
             _ => return None,
         };
-        Some(Line::new(Some(keys::REVIEW_LINE_UPGRADE), Tone::Error, Some(text), Details::Upgrade))
+        Some(
+            Line::new(Some(keys::REVIEW_LINE_UPGRADE), Tone::Error, Some(text), Details::Upgrade)
+                .summarised(keys::REVIEW_LINK_UPGRADE),
+        )
     }
 
     fn offsets_line(&self) -> Line {
         let (verdict, tone) = self.offsets_verdict();
-        Line { lead: Some(sentence(verdict)), tone, text: None, details: Details::Offsets }
+        Line {
+            lead: Some(sentence(verdict)),
+            tone,
+            text: None,
+            details: Details::Offsets,
+            summary: None,
+        }
     }
 
-    /// A loss if the design has one, and else its gain.
+    /// A new loss if the design has one, and else what it repairs.
     pub(crate) fn offsets_verdict(&self) -> (Message, Tone) {
         let all = self.of_offsets();
-        let main = all.iter().min_by_key(|(_, side)| {
-            [Side::Worse, Side::Same, Side::Better].iter().position(|own| own == side)
-        });
-        match main.filter(|_| !self.design.is_kaas()) {
-            Some(entry @ (_, Side::Better)) => (self.clause(*entry), Tone::Ok),
-            Some((Topic::AllOffsets, _)) => (keys::REVIEW_LINE_STILL_LOSES.into(), Tone::Error),
-            Some(entry) => (
-                Message::new(keys::REVIEW_ONLY_LOSS).with("loss", vec![self.clause(*entry)]),
+        let first = |side| all.iter().find(|own| own.1 == side);
+        match (first(Side::Worse), first(Side::Better)) {
+            _ if self.design.is_kaas() => (keys::REVIEW_LINE_LOSES.into(), Tone::Error),
+            (Some(loss), _) => (
+                Message::new(keys::REVIEW_ONLY_LOSS).with("loss", vec![self.clause(*loss)]),
                 Tone::Error,
             ),
-            None => (keys::REVIEW_LINE_LOSES.into(), Tone::Error),
+            (None, Some((Topic::AllOffsets, _))) => (self.repairs(), Tone::Ok),
+            (None, Some(_)) => (self.repairs(), Tone::Warning),
+            (None, None) => (keys::REVIEW_LINE_STILL_LOSES.into(), Tone::Error),
         }
     }
 

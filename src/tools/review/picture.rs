@@ -12,7 +12,7 @@ use orrery_verify::offsets::Names;
 use orrery_verify::offsets::situation::{Column, Outcome, Situation, Table};
 use orrery_verify::sequence::Sequence;
 
-use crate::{Shares, keys};
+use crate::{Comparison, Shares, keys};
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum Picture {
@@ -23,6 +23,14 @@ pub enum Picture {
     Shares(Shares),
     /// A table of Verify.
     Guarantees(Matrix),
+}
+
+impl Comparison {
+    /// The table of kaas and the design, or of `all` repairs.
+    #[must_use]
+    pub fn repairs(&self, all: bool) -> Picture {
+        Picture::Repairs(if all { self.table.clone() } else { Arc::new(self.table.compared()) })
+    }
 }
 
 impl Picture {

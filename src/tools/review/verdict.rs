@@ -7,6 +7,7 @@ use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_model::protocol::design::OffsetsLoad;
 use orrery_session::DesignChange;
+use orrery_verify::offsets::situation::{Change, Severity, Situation};
 use orrery_verify::sequence::design_name;
 
 use crate::differences::{Entry, Side, Topic, headline};
@@ -49,17 +50,22 @@ impl Facts<'_> {
             (None, Some(_)) => Tone::Error,
             (Some(_), Some(_)) => Tone::Warning,
             (Some((Topic::AllOffsets, _)), None) => Tone::Ok,
+            (Some((Topic::Offsets(_), _)), None) => Tone::Warning,
             _ => Tone::Neutral,
         };
+        let gain = gain.map(|entry| match entry.0.is_about_offsets() {
+            true => self.repairs(),
+            false => self.clause(entry),
+        });
         let text = match (gain, cost) {
             (None, None) => keys::REVIEW_NO_DIFFERENCE.into(),
             (None, Some(cost)) => {
                 Message::new(keys::REVIEW_ONLY_LOSS).with("loss", vec![self.clause(cost)])
             }
             (Some(gain), Some(cost)) => Message::new(keys::REVIEW_GAIN_BUT_LOSS)
-                .with("gain", vec![self.clause(gain)])
+                .with("gain", vec![gain])
                 .with("loss", vec![self.clause(cost)]),
-            (Some(gain), None) => self.clause(gain),
+            (Some(gain), None) => gain,
         };
         (tone, text)
     }
@@ -122,17 +128,33 @@ impl Facts<'_> {
         }
     }
 
-    /// How many guarantees the release breaks.
-    fn of_kaas(&self) -> Message {
-        let version = self.design.design.version;
-        let key = match self.has_risk(Metric::OffsetsAtRisk) {
-            [true, _] => keys::REVIEW_KAAS_LOSES,
-            [false, _] => keys::REVIEW_KAAS_BREAKS,
+    /// The number of situations in which kaas loses offsets.
+    fn ways_to_lose(&self) -> u64 {
+        let situations = Situation::ALL.into_iter();
+        u64_of(situations.filter(|own| self.severities(*own)[0] != Severity::Kept).count())
+    }
+
+    /// How many of those the design repairs.
+    pub(crate) fn repairs(&self) -> Message {
+        let count = |wanted| u64_of(self.changes().filter(|(_, change)| *change == wanted).count());
+        let name = match self.design.changes().as_slice() {
+            [only] => Message::new(keys::REVIEW_CAUSE).with("name", vec![only.name()]),
+            _ => keys::REVIEW_COLUMN_DESIGN.into(),
         };
+        let key =
+            if count(Change::Repaired) > 0 { keys::REVIEW_REPAIRS } else { keys::REVIEW_NARROWS };
         Message::new(key)
-            .with("version", version.as_str())
-            .with("broken", u64_of(self.broken_in_both()))
-            .with("total", u64_of(self.guarantees.len()))
+            .with("name", vec![name])
+            .with("count", count(Change::Repaired))
+            .with("partly", count(Change::Narrowed))
+            .with("total", self.ways_to_lose())
+    }
+
+    fn of_kaas(&self) -> Message {
+        let version = self.design.design.version.as_str();
+        Message::new(keys::REVIEW_KAAS_LOSES)
+            .with("version", version)
+            .with("count", self.ways_to_lose())
     }
 }
 

@@ -182,6 +182,7 @@ fn ownership(verdict: &Verdict, runs: &[(Rules, bool)]) -> Option<Sequence> {
         lanes: names.map(lane).collect(),
         sentences: [start].into_iter().chain(verdict.steps.iter().cloned()).collect(),
         runs: runs.iter().map(run).collect::<Option<_>>()?,
+        whole: None,
     })
 }
 
@@ -212,10 +213,7 @@ fn changes(states: &[Vec<Cell>]) -> Vec<Row> {
         let is_new = |(lane, cell): &(usize, Cell)| {
             earlier.and_then(|earlier| earlier.get(*lane)) != Some(cell)
         };
-        Row {
-            cells: cells.iter().cloned().enumerate().filter(is_new).collect(),
-            arrows: Vec::new(),
-        }
+        Row { cells: cells.iter().cloned().enumerate().filter(is_new).collect(), ..Row::default() }
     };
     states.iter().enumerate().map(row).collect()
 }

@@ -1,4 +1,4 @@
-//! An order of events as a figure shows it: a lane for each party, and a row for each event.
+//! An order of events as a figure shows it: a lane for each broker that acts and one for the file, and a row for each event.
 
 use orrery_model::base::messages::Message;
 use orrery_model::protocol::design::Rules;
@@ -13,6 +13,8 @@ pub struct Sequence {
     /// What happens in each row.
     pub sentences: Vec<Message>,
     pub runs: Vec<Run>,
+    /// All events, if the first sentence stands for the earlier ones.
+    pub whole: Option<Box<Self>>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -23,7 +25,6 @@ pub struct Lane {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LaneKind {
-    Client,
     /// The offsets that a broker has cached.
     Memory,
     /// The stored offsets.
@@ -47,6 +48,8 @@ pub struct Row {
     /// Each with the index of its lane. A lane has a cell where it changes or takes part.
     pub cells: Vec<(usize, Cell)>,
     pub arrows: Vec<Arrow>,
+    /// The lane of the broker that refuses the request.
+    pub refusal: Option<usize>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -73,13 +76,12 @@ pub enum Emphasis {
     Wrong,
 }
 
-/// A request, a read or a write, between the lanes with these indexes.
+/// A read or a write, between the lanes with these indexes.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Arrow {
     pub from: usize,
     pub to: usize,
     pub label: Message,
-    pub is_refused: bool,
 }
 
 /// The name of a design above its column: kaas, its only change, or "Your design".
@@ -114,11 +116,9 @@ impl Sequence {
             |index: usize| Vec::from_iter(self.lanes.get(index).map(|own| own.title.clone()));
         let is_file =
             |index: usize| self.lanes.get(index).is_some_and(|own| own.kind == LaneKind::File);
-        let arrows = row.arrows.iter().filter_map(|arrow| match arrow {
-            Arrow { is_refused: true, .. } => Some(keys::SEQUENCE_TOLD_REFUSED.into()),
-            Arrow { from, .. } if is_file(*from) => Some(keys::SEQUENCE_TOLD_READ.into()),
-            _ => None,
-        });
+        let refusal = row.refusal.map(|_| keys::SEQUENCE_TOLD_REFUSED.into());
+        let reads = row.arrows.iter().filter(|arrow| is_file(arrow.from));
+        let arrows = refusal.into_iter().chain(reads.map(|_| keys::SEQUENCE_TOLD_READ.into()));
         let cells = row.cells.iter().map(|(index, cell)| {
             let content = match cell {
                 Cell::Offsets([(first, _), (second, _)]) => {

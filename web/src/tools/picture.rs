@@ -10,6 +10,7 @@ use crate::app::messages::{keys, t, tell};
 use crate::widgets::figure::use_drawing;
 use crate::widgets::panel::Dialog;
 use crate::widgets::same::Same;
+use crate::widgets::ui;
 
 #[derive(PartialEq, Properties)]
 pub struct PictureProps {
@@ -24,6 +25,27 @@ pub fn DrawnPicture(props: &PictureProps) -> Html {
         &|_, _| None,
     );
     html! { <div class="picture">{ drawn }</div> }
+}
+
+/// An order of events as it is shown, and the link that opens its earlier steps if it has any.
+#[hook]
+pub fn use_earlier_steps(picture: Option<Same<Picture>>) -> (Option<Same<Picture>>, Html) {
+    let is_open = use_state_eq(|| false);
+    let whole = use_memo(picture.clone(), |picture| match picture.as_deref()? {
+        Picture::Events(title, events) => {
+            Some(Same::new(Picture::Events(title.clone(), *events.whole.clone()?)))
+        }
+        _ => None,
+    });
+    let (setter, is_open) = (is_open.setter(), *is_open);
+    let link = html! {
+        if whole.is_some() {
+            <button type="button" class="link picture-earlier" aria-expanded={is_open.to_string()} onclick={move |_| setter.set(!is_open)}>
+                { t(keys::DESIGN_EARLIER) }{ ui::icon(if is_open { "chev" } else { "chevr" }) }
+            </button>
+        }
+    };
+    ((*whole).clone().filter(|_| is_open).or(picture), link)
 }
 
 /// The content of a cell: its word, and below that its condition.
@@ -50,14 +72,16 @@ pub struct EventsProps {
 
 #[component]
 pub fn EventsDialog(props: &EventsProps) -> Html {
-    let Picture::Events(title, events) = &*props.picture else {
+    let (shown, earlier) = use_earlier_steps(Some(props.picture.clone()));
+    let (Picture::Events(title, events), Some(shown)) = (&*props.picture, shown) else {
         return Html::default();
     };
     let class = classes!("picture-dialog", (events.runs.len() > 1).then_some("wide"));
     html! {
         <Dialog title={tell(title)} {class} on_close={&props.on_close} actions={props.actions.clone()}>
             { props.children.clone() }
-            <DrawnPicture picture={props.picture.clone()} />
+            { earlier }
+            <DrawnPicture picture={shown} />
         </Dialog>
     }
 }

@@ -11,28 +11,29 @@ use orrery_verify::sequence::{Arrow, Cell, Emphasis, Lane, LaneKind, Row, Run, d
 use crate::keys;
 
 /// The room for the design's name, and for lanes' titles of one line.
-const HEAD_HEIGHT: i32 = 64;
+const HEAD_HEIGHT: i32 = 70;
 /// The room for the result.
 pub(super) const FOOT_HEIGHT: i32 = 32;
-const INSET: i32 = 8;
-const NAME_Y: i32 = 16;
-const CHIP: (i32, i32) = (30, 24);
+const INSET: i32 = 12;
+const NAME_Y: i32 = 19;
+const CHIP: (i32, i32) = (34, 26);
 const WORDS: (i32, i32) = (92, 38);
-const CLIENT_WIDTH: i32 = 12;
-/// The least gaps before a lane: for a request's label, for that of a read or a write, and for none.
-const REQUEST_GAP: i32 = 70;
-const ACCESS_GAP: i32 = 42;
+/// The least gaps before a lane: for the first title, for the label of a read, a write or a refusal, and for none.
+const TITLE_GAP: i32 = 22;
+const ACCESS_GAP: i32 = 60;
 const PLAIN_GAP: i32 = 12;
 /// It keeps the titles of two brokers apart.
 const MEMORY_GAP: i32 = 14;
 const LABEL_LIFT: i32 = 10;
 /// A read and a write in one row are this far above and below its middle.
 const ARROW_SHIFT: i32 = 5;
-const ROW_HEIGHT: i32 = 29;
+/// The distance between an arrow and its cells.
+const ARROW_MARGIN: i32 = 6;
+const ROW_HEIGHT: i32 = 30;
 /// The height of a row with two lines of words or labels.
 const TALL_ROW_HEIGHT: i32 = 46;
 /// The room for the name of the file.
-const FILE_TITLE_WIDTH: i32 = 2 * (CHIP.0 + INSET);
+const FILE_TITLE_WIDTH: i32 = 2 * CHIP.0 + INSET;
 
 pub(super) struct Panel<'a> {
     frame: Frame,
@@ -46,11 +47,10 @@ pub(super) struct Panel<'a> {
 /// The least gap before each lane, and its width.
 fn extents(lanes: &[Lane]) -> Vec<(i32, i32)> {
     let extent = |(index, lane): (usize, &Lane)| match (lane.kind, index) {
-        (LaneKind::Client, _) => (0, CLIENT_WIDTH),
-        (LaneKind::Memory, 1) => (REQUEST_GAP, 2 * CHIP.0),
+        (LaneKind::Memory, 0) => (TITLE_GAP, 2 * CHIP.0),
         (LaneKind::Memory, _) => (MEMORY_GAP, 2 * CHIP.0),
         (LaneKind::File, _) => (ACCESS_GAP, 2 * CHIP.0),
-        (LaneKind::State, 0) => (INSET / 2, WORDS.0),
+        (LaneKind::State, 0) => (0, WORDS.0),
         (LaneKind::State, _) => (PLAIN_GAP, WORDS.0),
     };
     lanes.iter().enumerate().map(extent).collect()
@@ -68,8 +68,10 @@ fn spare(width: i32, lanes: &[Lane]) -> i32 {
 /// The width and the number of lines that the title of a broker's memory has.
 fn memory_title(frame: Frame, width: i32, lanes: &[Lane]) -> (i32, usize) {
     let least = 2 * CHIP.0 + PLAIN_GAP;
-    let room = least + spare(width, lanes) - INSET;
-    let fits = |lane: &Lane| Text::new(frame.say(lane.title.clone())).bold().width() <= room;
+    let widest = 2 * (CHIP.0 + TITLE_GAP) + INSET;
+    let is_alone = lanes.iter().filter(|lane| lane.kind == LaneKind::Memory).count() == 1;
+    let room = if is_alone { widest } else { widest.min(least + spare(width, lanes) - INSET) };
+    let fits = |lane: &Lane| Text::new(frame.say(lane.title.clone())).width() <= room;
     let mut memories = lanes.iter().filter(|lane| lane.kind == LaneKind::Memory);
     match memories.all(fits) {
         true => (room, 1),
@@ -85,7 +87,7 @@ pub(super) fn head_height(frame: Frame, width: i32, lanes: &[Lane]) -> i32 {
 
 pub(super) fn row_height(row: &Row) -> i32 {
     let has_words = row.cells.iter().any(|(_, cell)| matches!(cell, Cell::Words(..)));
-    let is_doubled = |arrow: &Arrow| arrow.is_refused || has_opposite(row, arrow);
+    let is_doubled = |arrow: &Arrow| has_opposite(row, arrow);
     if has_words || row.arrows.iter().any(is_doubled) { TALL_ROW_HEIGHT } else { ROW_HEIGHT }
 }
 
@@ -107,7 +109,7 @@ const fn colours(emphasis: Emphasis) -> (Colour, Colour) {
 fn filled(area: Area, emphasis: Emphasis) -> Shape {
     let (fill, ink) = colours(emphasis);
     let shape = Shape::rect(area, CHIP_RADIUS).fill(fill);
-    if emphasis == Emphasis::None { shape } else { shape.stroke(ink, 1) }
+    if emphasis == Emphasis::Wrong { shape.stroke(ink, 1) } else { shape }
 }
 
 fn hollow(area: Area) -> Shape {
@@ -146,11 +148,10 @@ impl<'a> Panel<'a> {
         }
         for (row, &(top, height)) in run.rows.iter().zip(bands) {
             let y = top + height / 2;
-            for (_, left, right) in &self.lanes {
-                let x = (left + right) / 2;
-                figure.add(
-                    Line::straight((x, top), (x, top + height)).style(Colour::HATCH, 1).shape(),
-                );
+            if let Some((.., right)) = row.refusal.and_then(|lane| self.lanes.get(lane)) {
+                let text =
+                    Text::new(self.frame.say(keys::SEQUENCE_REFUSED)).colour(Colour::WARNING);
+                figure.add(text.at(right + ARROW_SHIFT, y));
             }
             for arrow in &row.arrows {
                 self.arrow(&mut figure, row, arrow, y);
@@ -173,12 +174,9 @@ impl<'a> Panel<'a> {
 
     fn lane(&self, figure: &mut Figure, lane: &Lane, x: i32) {
         let top = self.area.y + self.head_height;
-        let (title, last_line) = (
-            Text::new(self.frame.say(lane.title.clone())).bold().dim(),
-            top - LINE_HEIGHT - LABEL_LIFT,
-        );
+        let (title, last_line) =
+            (Text::new(self.frame.say(lane.title.clone())).dim(), top - LINE_HEIGHT - LABEL_LIFT);
         figure.add(match lane.kind {
-            LaneKind::Client => title.at(self.area.x + INSET, last_line),
             LaneKind::State => title.centred().at(x, last_line + LINE_HEIGHT),
             LaneKind::File => {
                 // A longer name extends to the left, as far as the lane before it.
@@ -214,10 +212,9 @@ impl<'a> Panel<'a> {
         let Some((from, to)) = self.edges(row, arrow.from).zip(self.edges(row, arrow.to)) else {
             return;
         };
-        let ((start, end), colour, shift) = match (arrow.from < arrow.to, arrow.is_refused) {
-            (true, false) => ((from.1, to.0), Colour::DIM, ARROW_SHIFT),
-            (true, true) => ((from.1, to.0), Colour::WARNING, ARROW_SHIFT),
-            (false, _) => ((from.0, to.1), Colour::ACCENT, -ARROW_SHIFT),
+        let ((start, end), colour, shift) = match arrow.from < arrow.to {
+            true => ((from.1 + ARROW_MARGIN, to.0 - ARROW_MARGIN), Colour::DIM, ARROW_SHIFT),
+            false => ((from.0 - ARROW_MARGIN, to.1 + ARROW_MARGIN), Colour::ACCENT, -ARROW_SHIFT),
         };
         let shift = if has_opposite(row, arrow) { shift } else { 0 };
         let (x, y) = ((start + end) / 2, middle + shift);
@@ -227,9 +224,6 @@ impl<'a> Panel<'a> {
         let label = |text: String| Text::new(text).colour(colour).centred();
         let lift = if shift > 0 { -LABEL_LIFT } else { LABEL_LIFT };
         figure.add(label(self.frame.say(arrow.label.clone())).at(x, y - lift));
-        if arrow.is_refused {
-            figure.add(label(self.frame.say(keys::SEQUENCE_REFUSED)).at(x, y + lift));
-        }
     }
 
     fn cell(&self, figure: &mut Figure, cell: &Cell, (x, y): Point) {
@@ -237,7 +231,7 @@ impl<'a> Panel<'a> {
             Cell::Offsets(offsets) => {
                 for (&(offset, emphasis), x) in offsets.iter().zip([x - CHIP.0 / 2, x + CHIP.0 / 2])
                 {
-                    let area = around((x, y), (CHIP.0 - 2, CHIP.1));
+                    let area = around((x, y), (CHIP.0 - 3, CHIP.1));
                     let text = match offset {
                         Some(offset) => offset.to_string(),
                         None if emphasis == Emphasis::Wrong => "×".to_owned(),

@@ -24,15 +24,19 @@ fn rows(frame: Frame, table: &Table, size: i32) -> Vec<Row> {
     };
     let situation = |situation: Situation| {
         let outcomes = columns.clone().filter_map(|own| own.outcome(situation));
-        let cells = outcomes.map(|own| table::outcome(own, text));
+        let change = table.change(situation).map(|own| vec![text(own.word()).dim()]);
+        let cells = outcomes.map(|own| table::outcome(own, text)).chain(change);
         (text(situation.clause()), cells.collect())
     };
     let runs = |own: &Column| vec![own.real_runs().map_or_else(|| Text::new("–"), text).dim()];
-    let head = (heading.bold(), (0..table.columns.len()).map(name).collect());
+    let head = (
+        heading.bold(),
+        (0..table.columns.len()).map(name).chain(table.has_changes().then(Vec::new)).collect(),
+    );
     let foot = (real.dim(), columns.clone().map(runs).collect());
     [head]
         .into_iter()
-        .chain(Situation::ALL.map(situation))
+        .chain(table.situations().map(situation))
         .chain(table.has_real_runs().then_some(foot))
         .collect()
 }
@@ -45,5 +49,5 @@ fn description(frame: Frame, table: &Table) -> String {
         });
         format!("{}: {}", frame.say(situation.title()), Vec::from_iter(cells).join(" "))
     };
-    Situation::ALL.map(row).join(" ")
+    Vec::from_iter(table.situations().map(row)).join(" ")
 }

@@ -9,17 +9,17 @@ use super::panel::{self, Panel};
 
 /// With less room beside the lanes, each sentence stands above its row.
 const SENTENCES_WIDTH_MIN: i32 = 150;
-const SENTENCES_WIDTH_MAX: i32 = 290;
+const SENTENCES_WIDTH_MAX: i32 = 300;
 /// The sentences take up to this width if the widest panels leave it.
 const SENTENCES_WIDTH_SPARE: i32 = 420;
 const NUMBER_WIDTH: i32 = 20;
 const SENTENCE_LINES_MAX: usize = 6;
-const PANEL_WIDTH_MAX: i32 = 520;
+const PANEL_WIDTH_MAX: i32 = 440;
 const GAP: i32 = 12;
-const SENTENCE_GAP: i32 = 2;
-/// Rows share this height, or that of the frame, unless their content needs more.
-const ROWS_HEIGHT: i32 = 176;
-const ROW_HEIGHT_MAX: i32 = 84;
+const SENTENCE_GAP: i32 = 6;
+/// Rows share the frame's height, or else this part of its width, unless their content needs more.
+const ROWS_HEIGHT_DIVISOR: i32 = 4;
+const ROW_HEIGHT_MAX: i32 = 110;
 
 /// Draws from `corner` on, within the frame's width unless one design's lanes need more.
 /// The designs stand side by side if there is room, and else one below the other.
@@ -61,7 +61,10 @@ fn add_runs(figure: &mut Figure, frame: Frame, sequence: &Sequence, runs: &[Run]
     }));
     let head = panel::head_height(frame, width, &sequence.lanes);
     let room = match is_beside && runs.len() == sequence.runs.len() {
-        true => (frame.height - head - panel::FOOT_HEIGHT).max(ROWS_HEIGHT),
+        true => match frame.height {
+            0 => frame.width / ROWS_HEIGHT_DIVISOR - panel::FOOT_HEIGHT / 2,
+            height => height - head - panel::FOOT_HEIGHT,
+        },
         false => 0,
     };
     let total = |least: i32| {

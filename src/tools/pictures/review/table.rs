@@ -5,7 +5,7 @@ use orrery_figure::draw::{
 };
 use orrery_figure::{Figure, Frame, Subject};
 use orrery_model::base::messages::Message;
-use orrery_verify::offsets::situation::Outcome;
+use orrery_verify::offsets::situation::{Outcome, Severity};
 
 const ROW_HEIGHT_MIN: i32 = 32;
 const ROW_HEIGHT_MAX: i32 = 84;
@@ -70,10 +70,7 @@ pub(super) fn verdict(text: Text, is_broken: bool) -> Text {
 
 /// Its word, and below that its condition.
 pub(super) fn outcome(outcome: &Outcome, text: impl Fn(Message) -> Text) -> Vec<Text> {
-    let word = match outcome.is_dropped {
-        true => text(outcome.word()).bold().colour(Colour::WARNING),
-        false => verdict(text(outcome.word()), outcome.loss.is_some()),
-    };
+    let word = verdict(text(outcome.word()), outcome.severity() != Severity::Kept);
     let condition = outcome.condition().map(|own| text(own).size(TEXT_SIZE).dim());
     [word].into_iter().chain(condition).collect()
 }

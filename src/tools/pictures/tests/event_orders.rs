@@ -53,6 +53,34 @@ fn drawn(sequence: &Sequence) -> Figure {
     english
 }
 
+/// All steps of a figure, after checking that its short form begins with their state and then has their last rows.
+fn unfolded(sequence: Sequence) -> Sequence {
+    let Some(whole) = sequence.whole.clone() else {
+        return sequence;
+    };
+    drawn(&sequence);
+    let hidden = whole.sentences.len() - sequence.sentences.len();
+    assert_eq!(sequence.sentences[1..], whole.sentences[hidden + 1..]);
+    let state = |own: &Sequence, run: usize, rows: usize| {
+        let cells = own.runs[run].rows[..=rows].iter().flat_map(|row| &row.cells);
+        let offsets = |cell: &Cell| match cell {
+            Cell::Offsets(both) => both.map(|(offset, _)| offset),
+            _ => [None; 2],
+        };
+        BTreeMap::from_iter(
+            cells.map(|(lane, cell)| (own.lanes[*lane].title.text(), offsets(cell))),
+        )
+    };
+    for run in 0..sequence.runs.len() {
+        assert_eq!(state(&sequence, run, 0), state(&sequence, 0, 0));
+        for row in 0..sequence.sentences.len() {
+            let all = state(&whole, run, hidden + row);
+            assert!(state(&sequence, run, row).iter().all(|(lane, offsets)| all[lane] == *offsets));
+        }
+    }
+    *whole
+}
+
 /// The offsets of each lane, by its title, before the first event and after each.
 fn replayed(text: &str, events: u64) -> Vec<BTreeMap<String, Offsets>> {
     let scenario = scenario::parse(text).unwrap();
@@ -83,7 +111,7 @@ fn replayed(text: &str, events: u64) -> Vec<BTreeMap<String, Offsets>> {
 
 #[test]
 fn every_counterexample_about_offsets_has_the_offsets_of_the_model_in_each_row() {
-    let mut rows_checked = 0;
+    let (mut rows_checked, mut folded) = (0, 0);
     for design in designs() {
         let mut search = OffsetsSearch::new(design, 6).unwrap();
         while search.search(100).unwrap() {}
@@ -91,6 +119,8 @@ fn every_counterexample_about_offsets_has_the_offsets_of_the_model_in_each_row()
         for verdict in searched.report.verdicts.iter().filter(|own| !own.steps.is_empty()) {
             let sequence =
                 searched.counterexample(verdict.invariant, None).unwrap().sequence.unwrap();
+            folded += usize::from(sequence.whole.is_some());
+            let sequence = unfolded(sequence);
             let (run, figure) = (sequence.runs.last().unwrap(), drawn(&sequence));
             assert!(run.is_broken, "{}", figure.description);
             let model = replayed(verdict.scenario.as_ref().unwrap(), verdict.steps.len() as u64);
@@ -116,7 +146,7 @@ fn every_counterexample_about_offsets_has_the_offsets_of_the_model_in_each_row()
                 }
                 let is_before_write = run.rows.len() > ends.len() && index + 2 == run.rows.len();
                 let end = ends[index.min(ends.len() - 1)];
-                for lane in sequence.lanes.iter().skip(1).map(|lane| lane.title.text()) {
+                for lane in sequence.lanes.iter().map(|lane| lane.title.text()) {
                     let end = end - usize::from(is_before_write && lane == "billing.json");
                     let own = shown.get(&lane).cloned().unwrap_or_default();
                     assert_eq!(
@@ -132,7 +162,7 @@ fn every_counterexample_about_offsets_has_the_offsets_of_the_model_in_each_row()
             assert_eq!(Vec::from_iter(texts), numbers);
         }
     }
-    assert!(rows_checked > 500, "{rows_checked}");
+    assert!(rows_checked > 500 && folded > 5, "{rows_checked} {folded}");
 }
 
 #[test]
@@ -167,7 +197,7 @@ fn each_cell_of_the_table_has_a_figure_that_ends_as_the_cell_says() {
         .flat_map(|version| Table::of(Rules::of(version)).unwrap().columns)
         .flat_map(|column| column.outcomes)
     {
-        let drawing = Drawing::of(&drawn(&outcome.sequence().unwrap()));
+        let drawing = Drawing::of(&drawn(&unfolded(outcome.sequence().unwrap())));
         let result = drawing.of_class("result").map(text).last().unwrap();
         assert!(result.contains(outcome.code()), "{result}");
     }

@@ -42,7 +42,11 @@ fn the_table_has_all_its_cells_at_every_width() {
     for design in [Rules::default(), combined] {
         let table = Table::of(design).unwrap();
         let outcomes = table.columns.iter().flat_map(|column| &column.outcomes);
-        let kept = outcomes.filter(|outcome| outcome.code() == "kept").count();
+        let loses = |situation| {
+            outcomes.clone().any(|own| own.situation == situation && own.code() != "kept")
+        };
+        let kept =
+            outcomes.clone().filter(|own| own.code() == "kept" && loses(own.situation)).count();
         for drawing in drawings(&Picture::Repairs(Arc::new(table.clone()))) {
             assert_eq!(
                 drawing
@@ -126,10 +130,10 @@ fn the_slides_of_a_review_have_its_verdict_its_table_and_the_selected_figure() {
     let selected = &comparison.table.columns[1].outcomes[1];
     for (shares, first) in [(None, ">0 of 3<"), (Some(Population::Generated), " has returned<")] {
         let mut session = session.clone();
-        session.set_walkthrough(review_slides(&comparison, selected, shares));
+        session.set_walkthrough(review_slides(&comparison, selected, shares, false));
         let slides = show_all(&session).unwrap();
         let (verdict, last) = (&slides[0], slides.last().unwrap());
-        assert!(verdict.title(Locale::English).starts_with("Your design keeps the stored offsets"));
+        assert!(verdict.title(Locale::English).starts_with("“Read at every request” repairs 4 of"));
         assert!(verdict.text(Locale::English).contains("one more read"));
         assert!(verdict.svg(Locale::English).contains(first));
         assert!(slides[slides.len() - 2].svg(Locale::English).contains(">0 of 3<"));

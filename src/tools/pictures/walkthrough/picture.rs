@@ -17,10 +17,13 @@ use super::slides::{as_caption, plain};
 use super::{caption, costs};
 use crate::keys;
 
-/// `{repairs}`, `{situation NAME}`, `{situation NAME RULE=VARIANT}`, `{situation NAME version=VERSION}` or `{shares POPULATION}`.
+/// `{repairs}`, `{repairs chosen}`, `{situation NAME}`, `{situation NAME RULE=VARIANT}`, `{situation NAME version=VERSION}` or `{shares POPULATION}`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Placeholder {
-    Repairs,
+    /// The table of all repairs, or of kaas and the session's design alone.
+    Repairs {
+        has_all: bool,
+    },
     /// Without a design of its own, it has that of the session.
     Situation(Situation, Option<Other>),
     Shares(Population),
@@ -38,7 +41,8 @@ impl Placeholder {
     /// `inner` is the text between the braces.
     pub(super) fn parse(inner: &str) -> Option<Self> {
         Some(match Vec::from_iter(inner.split(' ')).as_slice() {
-            ["repairs"] => Self::Repairs,
+            ["repairs"] => Self::Repairs { has_all: true },
+            ["repairs", "chosen"] => Self::Repairs { has_all: false },
             ["situation", name] => Self::Situation(name.parse().ok()?, None),
             ["situation", name, change] => {
                 let (rule, variant) = change.split_once('=')?;
@@ -66,7 +70,10 @@ impl Placeholder {
     /// `None` if the session's cluster has no groups to share out.
     pub(super) fn picture(self, session: &Session) -> Option<Picture> {
         match self {
-            Self::Repairs => Some(Picture::Repairs(Arc::new(Table::of(session.design()).ok()?))),
+            Self::Repairs { has_all } => {
+                let table = Table::of(session.design()).ok()?;
+                Some(Picture::Repairs(Arc::new(if has_all { table } else { table.compared() })))
+            }
             Self::Situation(situation, other) => {
                 let own = session.design();
                 let design = match other {
@@ -91,7 +98,9 @@ pub fn review_slides(
     comparison: &Comparison,
     selected: &Outcome,
     shares: Option<Population>,
+    has_all_repairs: bool,
 ) -> Vec<Step> {
+    let repairs = || if has_all_repairs { "repairs" } else { "repairs chosen" }.to_owned();
     let slide = |title: &Message, paragraphs: &[Message], placeholder: String| {
         let mut step = Step {
             title: plain(title),
@@ -107,10 +116,10 @@ pub fn review_slides(
         Vec::from_iter(comparison.lead().into_iter().chain(lines))
     });
     let mut slides = match shares {
-        None => vec![slide(conclusion, &of_offsets, "repairs".to_owned())],
+        None => vec![slide(conclusion, &of_offsets, repairs())],
         Some(population) => vec![
             slide(conclusion, &of_placement, format!("shares {}", <&str>::from(population))),
-            slide(&comparison.offsets_verdict, &[], "repairs".to_owned()),
+            slide(&comparison.offsets_verdict, &[], repairs()),
         ],
     };
     let is_chosen = comparison.table.columns.get(comparison.table.chosen).map(|own| own.design)

@@ -2,6 +2,7 @@
 //!
 //! `cargo xtask bless` regenerates the golden file.
 
+use orrery_verify::offsets::situation::Change;
 use std::sync::LazyLock;
 
 use orrery_model::base::messages::Locale;
@@ -97,18 +98,28 @@ fn repairs_lose_offsets_where_they_did_on_real_kaas() {
 }
 
 #[test]
-fn design_that_breaks_a_guarantee_is_not_called_a_repair() {
+fn the_headline_counts_the_rows_that_a_design_repairs() {
     let conclusion = |rules| of(rules).conclusion.as_ref().unwrap().text();
-    assert!(
-        conclusion("offsetsLoad=if-uncached")
-            .ends_with("still lost if the group returns to an earlier broker")
-    );
+    for rules in [
+        "offsetsLoad=if-uncached",
+        "offsetsLoad=after-move",
+        "commitCheck=member",
+        "offsetsLoad=always",
+    ] {
+        let table = of(rules).table.compared();
+        let count =
+            |change| table.situations().filter(|own| table.change(*own) == Some(change)).count();
+        let all = table.columns[0].outcomes.iter().filter(|own| own.code() != "kept").count();
+        let expected = match count(Change::Repaired) {
+            0 => format!("only partly repairs {} of {all} ways", count(Change::Narrowed)),
+            repaired => format!("” repairs {repaired} of {all} ways"),
+        };
+        assert!(conclusion(rules).contains(&expected), "{}", conclusion(rules));
+    }
     assert!(
         conclusion("offsetsLoad=after-move")
             .ends_with("that kaas keeps are lost if the group moves during a transaction")
     );
-    assert!(conclusion("commitCheck=member").contains("except with assign()"));
-    assert!(conclusion("offsetsLoad=always").ends_with("in every situation that was searched"));
     assert!(of("offsetsLoad=always").reason().unwrap().text().contains("one more read"));
 }
 
@@ -154,8 +165,9 @@ fn stale_cache_is_named_although_no_event_returns_a_group() {
     let cluster = old_example();
     let rules = "offsetsLoad=if-uncached failoverPin=fallback";
     let comparison = compare(&mut Review::new(&cluster), &cluster, rules);
-    let conclusion = comparison.conclusion.unwrap().text();
-    assert!(conclusion.contains("still lost if the group returns"), "{conclusion}");
+    let stale = comparison.differences.iter().find(|own| own.subject == Some("return"));
+    assert_eq!(stale.unwrap().side, orrery_review::Side::Same);
+    assert!(comparison.conclusion.unwrap().text().contains("repairs 1 of 4"));
 }
 
 #[test]
@@ -167,7 +179,7 @@ fn events_that_did_not_happen_show_no_repair() {
     assert!(comparison.events[0].problem.is_some());
     assert_eq!(comparison.gate().exit_code, 2);
     let conclusion = comparison.conclusion.unwrap().text();
-    assert!(conclusion.contains("still lost"), "{conclusion}");
+    assert!(conclusion.contains("repairs 1 of 4"), "{conclusion}");
 }
 
 #[test]
@@ -340,7 +352,7 @@ fn the_review_of_the_newest_release_says_what_is_left_and_what_prevents_that() {
     while review.advance().unwrap() {}
     let comparison = review.comparison(Population::Generated);
     let conclusion = comparison.conclusion.as_ref().unwrap().text();
-    assert!(conclusion.starts_with("In kaas 0.3.68, a move can lose offsets"), "{conclusion}");
+    assert!(conclusion.starts_with("kaas 0.3.68 has 4 ways"), "{conclusion}");
     assert_eq!(comparison.table.main_outcome().unwrap().situation, Situation::Return);
     assert!(comparison.lead()[0].text().starts_with("“Read at every request” would keep"));
     assert!(!comparison.table.has_real_runs());

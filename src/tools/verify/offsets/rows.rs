@@ -1,10 +1,10 @@
 //! Turns the moments of an order of events into the rows of a [`Sequence`].
 
+use orrery_model::base::collect::Collect;
 use std::ops::Range;
 
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
-use orrery_model::base::sort::Sort;
 use orrery_model::kaas::cluster::Loss;
 use orrery_model::protocol::design::Rules;
 use orrery_scenario::RunError;
@@ -13,10 +13,12 @@ use super::event::{BROKERS, Event, FIRST_OFFSET, GROUP};
 use super::play::{Moment, Order, Player, drops_own, last_loss};
 use super::state::{Offsets, index_of};
 use crate::keys;
-use crate::sequence::{Arrow, Cell, Emphasis, Lane, LaneKind, Row, Run, Sequence, offset_text};
+use crate::sequence::{
+    Arrow, Cell, Emphasis, Lane, LaneKind, Row, Run, Sequence, design_name, offset_text,
+};
 
-/// The lane of the clients comes first, and that of the file last.
-const CLIENT_LANE: usize = 0;
+/// Fewer rows than this are clearer than a sentence about them.
+const EARLIER_ROWS_MIN: usize = 3;
 
 /// What a figure calls the group and the two brokers.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -49,6 +51,7 @@ impl Names {
 }
 
 /// What all runs of one order share.
+#[derive(Clone)]
 struct Outline<'a> {
     names: &'a Names,
     events: &'a [Event],
@@ -76,11 +79,13 @@ impl Order {
         let played = designs.iter().map(|design| Player::new(*design)?.play(self));
         let played = played.collect::<Result<Vec<_>, _>>()?;
         let outline = Outline::of(&self.events, &played, names);
-        let runs = designs.iter().zip(&played);
-        Ok(Sequence {
-            lanes: outline.lanes(),
-            sentences: outline.sentences(&played),
-            runs: runs.map(|(design, moments)| outline.run(*design, moments)).collect(),
+        let whole = outline.sequence(outline.start_sentence(), &designs, &played);
+        Ok(match outline.since_parting(&played) {
+            Some((later, start)) => Sequence {
+                whole: Some(Box::new(whole)),
+                ..later.sequence(start, &designs, &played)
+            },
+            None => whole,
         })
     }
 }
@@ -91,17 +96,13 @@ impl<'a> Outline<'a> {
         for (index, event) in events.iter().enumerate() {
             let is_load = matches!(event, Event::Read(_) | Event::Forget(_));
             let is_change = |row: &&mut Range<usize>| {
-                events.get(row.start).is_some_and(|first| request(first).is_none())
+                events.get(row.start).is_some_and(|first| !is_request(first))
             };
             match rows.last_mut().filter(is_change) {
                 Some(row) if is_load => row.end += 1,
                 _ => rows.push(index..index + 1),
             }
         }
-        let requests = events.iter().filter(|event| request(event).is_some());
-        let mut brokers = Vec::from_iter(requests.filter_map(|event| index_of(event.broker())));
-        brokers.order();
-        brokers.dedup();
         let writes = |moments: &Vec<Moment>| matches!(moments[..], [.., before, after] if before.stored != after.stored);
         let is_commit = matches!(
             events.last(),
@@ -111,20 +112,62 @@ impl<'a> Outline<'a> {
             names,
             events,
             rows,
-            brokers,
+            brokers: asked(events),
             has_last_write: is_commit && played.iter().any(writes),
         }
     }
 
-    fn lanes(&self) -> Vec<Lane> {
-        let is_producer = |event: &Event| matches!(event, Event::Stage { .. } | Event::EndTxn(_));
-        let requests = self.events.iter().filter(|event| request(event).is_some());
-        let client = match (requests.clone().any(is_producer), requests.clone().all(is_producer)) {
-            (false, _) => "consumer",
-            (true, true) => "producer",
-            (true, false) => "both",
+    fn sequence(&self, start: Message, designs: &[Rules], played: &[Vec<Moment>]) -> Sequence {
+        let runs = designs.iter().zip(played);
+        Sequence {
+            lanes: self.lanes(),
+            sentences: self.sentences(start, designs, played),
+            runs: runs.map(|(design, moments)| self.run(*design, moments)).collect(),
+            whole: None,
+        }
+    }
+
+    /// The rows from the last state that all runs share, and how that came about. One sentence can tell that only for
+    /// a broker with stale memory. A user's own moves are always told.
+    fn since_parting(&self, played: &[Vec<Moment>]) -> Option<(Self, Message)> {
+        let (first, broker) = (played.first()?, index_of(self.events.last()?.broker())?);
+        let state = |moments: &[Moment], at: usize| {
+            moments.get(at).map(|own| (own.memory.get(broker).copied(), own.stored, own.is_refused))
         };
-        let client = (LaneKind::Client, Message::new(keys::SEQUENCE_CLIENT).with("client", client));
+        let differs = |row: &Range<usize>| {
+            played.iter().any(|own| state(own, row.end) != state(first, row.end))
+        };
+        let parting = self.rows.iter().position(differs).unwrap_or(self.rows.len() - 1);
+        let (earlier, rows) = self.rows.split_at(parting);
+        let last = earlier
+            .last()
+            .filter(|_| parting >= EARLIER_ROWS_MIN && self.names.moves.is_empty())?;
+        let (before, shared, other) = (first.get(last.start)?, first.get(last.end)?, 1 - broker);
+        let mut offsets = (*shared.memory.get(broker)?)??.into_iter().zip(shared.stored);
+        let (cached, stored) = offsets.find(|(cached, stored)| cached < stored)?;
+        let is_behind = |index: usize| shared.is_behind.get(index) == Some(&true);
+        let key = match shared.coordinator == Some(broker) {
+            false if is_behind(broker) => keys::SEQUENCE_SINCE_OWN_LAG,
+            true if before.coordinator != Some(broker)
+                && before.is_behind.get(broker) == Some(&true) =>
+            {
+                keys::SEQUENCE_SINCE_MISSED
+            }
+            true if before.coordinator != Some(broker) => keys::SEQUENCE_SINCE_RETURN,
+            true if is_behind(other) => keys::SEQUENCE_SINCE_OTHER_LAG,
+            _ => return None,
+        };
+        let start = Message::new(key)
+            .with("group", self.names.group.as_str())
+            .with("broker", self.names.brokers.get(broker)?.as_str())
+            .with("other", self.names.brokers.get(other)?.as_str())
+            .with("cached", offset_text(cached))
+            .with("stored", offset_text(stored));
+        let brokers = asked(self.events.get(last.end..)?);
+        Some((Self { rows: rows.to_vec(), brokers, ..self.clone() }, start))
+    }
+
+    fn lanes(&self) -> Vec<Lane> {
         let memory = |broker| {
             (
                 LaneKind::Memory,
@@ -136,22 +179,25 @@ impl<'a> Outline<'a> {
             LaneKind::File,
             Message::new(keys::SEQUENCE_FILE).with("group", self.names.group.as_str()),
         );
-        let all = [client].into_iter().chain(brokers.map(memory)).chain([file]);
+        let all = brokers.map(memory).chain([file]);
         all.map(|(kind, title)| Lane { kind, title }).collect()
     }
 
     const fn file_lane(&self) -> usize {
-        self.brokers.len() + 1
+        self.brokers.len()
     }
 
-    fn sentences(&self, played: &[Vec<Moment>]) -> Vec<Message> {
+    fn start_sentence(&self) -> Message {
         let start = Message::new(keys::SEQUENCE_START)
             .with("group", self.names.group.as_str())
             .with("offset", FIRST_OFFSET.to_string());
-        let start = self.names.arrival.iter().fold(start, |start, arrival| {
+        self.names.arrival.iter().fold(start, |start, arrival| {
             let text = Message::new(keys::SEQUENCE_AFTER).with("event", vec![arrival.clone()]);
             text.with("rest", vec![start])
-        });
+        })
+    }
+
+    fn sentences(&self, start: Message, designs: &[Rules], played: &[Vec<Moment>]) -> Vec<Message> {
         let mut moves = self.names.moves.iter();
         let events = self.rows.iter().filter_map(|row| {
             if let Some(Event::Pin(_)) = self.events.get(row.start)
@@ -162,7 +208,17 @@ impl<'a> Outline<'a> {
             let ends = played
                 .iter()
                 .filter_map(|moments| moments.get(row.start).zip(moments.get(row.end)));
-            Some(sentence(self.events.get(row.start)?, &Vec::from_iter(ends), self.names))
+            let ends = Vec::from_iter(ends);
+            let text = sentence(self.events.get(row.start)?, &ends, self.names);
+            let readers = designs.iter().zip(&ends).filter(|(_, (_, after))| after.has_read);
+            Some(match Vec::from_iter(readers).as_slice() {
+                [(design, _)] if designs.len() > 1 && row.end == self.events.len() => {
+                    Message::new(keys::SEQUENCE_ONLY_READS)
+                        .with("event", vec![text])
+                        .with("design", vec![design_name(**design)])
+                }
+                _ => text,
+            })
         });
         let last = self.events.last().filter(|_| self.has_last_write);
         let write = last.map(|last| {
@@ -173,7 +229,7 @@ impl<'a> Outline<'a> {
 
     fn run(&self, design: Rules, moments: &[Moment]) -> Run {
         let at = |index: usize| moments.get(index).copied().unwrap_or_default();
-        let mut rows = vec![self.start(at(0))];
+        let mut rows = vec![self.start(at(self.rows.first().map_or(0, |row| row.start)))];
         for row in &self.rows {
             let (before, after, is_last) =
                 (at(row.start), at(row.end), row.end == self.events.len());
@@ -182,7 +238,11 @@ impl<'a> Outline<'a> {
             };
             let mut own = self.memory_row(event, before, after);
             if is_last && self.has_last_write {
-                rows.push(std::mem::take(&mut own));
+                let writer = self.lane_of(event).filter(|_| before.stored != after.stored);
+                let cells = Vec::from_iter(
+                    own.cells.iter().filter(|(lane, _)| Some(*lane) == writer).cloned(),
+                );
+                rows.push(std::mem::replace(&mut own, Row { cells, ..Row::default() }));
             }
             self.add_file(&mut own, event, (before, after), is_last);
             rows.push(own);
@@ -197,20 +257,24 @@ impl<'a> Outline<'a> {
     }
 
     fn start(&self, moment: Moment) -> Row {
-        let plain =
-            |offsets: Offsets| Cell::Offsets(offsets.map(|offset| (offset, Emphasis::None)));
-        let cached = self
-            .broker_lanes()
-            .filter_map(|(lane, broker)| Some((lane, plain((*moment.memory.get(broker)?)??))));
-        Row {
-            cells: cached.chain([(self.file_lane(), plain(moment.stored))]).collect(),
-            arrows: Vec::new(),
-        }
+        let cached = self.broker_lanes().filter_map(|(lane, broker)| {
+            let [first, second] = (*moment.memory.get(broker)?)??;
+            let pairs = [(first, moment.stored[0]), (second, moment.stored[1])];
+            let offsets = pairs.map(|(own, stored)| {
+                (own, if own < stored { Emphasis::Stale } else { Emphasis::None })
+            });
+            Some((lane, Cell::Offsets(offsets)))
+        });
+        Row { cells: cached.chain([self.file_cell(moment)]).collect(), ..Row::default() }
+    }
+
+    fn file_cell(&self, moment: Moment) -> (usize, Cell) {
+        (self.file_lane(), Cell::Offsets(moment.stored.map(|offset| (offset, Emphasis::None))))
     }
 
     /// Each broker's lane, and its index.
     fn broker_lanes(&self) -> impl Iterator<Item = (usize, usize)> {
-        (CLIENT_LANE + 1..).zip(self.brokers.iter().copied())
+        self.brokers.iter().copied().enumerate()
     }
 
     fn lane_of(&self, event: &Event) -> Option<usize> {
@@ -218,13 +282,13 @@ impl<'a> Outline<'a> {
         own.map(|(lane, _)| lane)
     }
 
-    /// The request, the read, and the memory of each broker that changes, is asked or takes the group over.
+    /// The read, and the memory of each broker that changes, is asked or takes the group over.
     fn memory_row(&self, event: &Event, before: Moment, after: Moment) -> Row {
-        let (mut row, asked) = (Row::default(), self.lane_of(event).zip(request(event)));
+        let (mut row, asked) = (Row::default(), self.lane_of(event).filter(|_| is_request(event)));
         for (lane, broker) in self.broker_lanes() {
             let [old, new] =
                 [before, after].map(|moment| moment.memory.get(broker).copied().flatten());
-            let is_asked = asked.as_ref().is_some_and(|(own, _)| *own == lane);
+            let is_asked = asked == Some(lane);
             let takes_over =
                 after.coordinator == Some(broker) && before.coordinator != Some(broker);
             if old == new && !is_asked && !takes_over {
@@ -248,16 +312,10 @@ impl<'a> Outline<'a> {
                 Some(Some(_)) => (lane, Cell::Offsets([0, 1].map(emphasis))),
             });
         }
-        if let Some((lane, label)) = asked {
-            row.arrows.push(Arrow {
-                from: CLIENT_LANE,
-                to: lane,
-                label,
-                is_refused: after.is_refused,
-            });
-            if after.has_read {
-                row.arrows.push(access(self.file_lane(), lane, keys::SEQUENCE_READ.into()));
-            }
+        row.refusal = asked.filter(|_| after.is_refused);
+        if let Some(lane) = asked.filter(|_| after.has_read) {
+            row.arrows.push(access(self.file_lane(), lane, keys::SEQUENCE_READ.into()));
+            row.cells.push(self.file_cell(before));
         }
         row
     }
@@ -289,35 +347,28 @@ impl<'a> Outline<'a> {
             (is, emphasis)
         };
         if is_written || is_last {
+            row.cells.retain(|(lane, _)| *lane != self.file_lane());
             row.cells.push((self.file_lane(), Cell::Offsets([0, 1].map(emphasis))));
         }
     }
 }
 
 const fn access(from: usize, to: usize, label: Message) -> Arrow {
-    Arrow { from, to, label, is_refused: false }
+    Arrow { from, to, label }
 }
 
-/// The label of a client's request. `None` for any other event.
-fn request(event: &Event) -> Option<Message> {
-    let (name, offset) = match *event {
-        Event::Join(_) => ("join", None),
-        Event::Commit { offset, .. } => ("commit", Some(offset)),
-        Event::Fetch(_) => ("fetch", None),
-        Event::Stage { offset, .. } => ("send", Some(offset)),
-        Event::EndTxn(_) => ("end", None),
-        Event::Delete { .. } => ("delete", None),
-        Event::Kill { .. }
-        | Event::Restart(_)
-        | Event::Pin(_)
-        | Event::Read(_)
-        | Event::Forget(_) => return None,
-    };
-    Some(
-        Message::new(keys::SEQUENCE_REQUEST)
-            .with("request", name)
-            .with("offset", offset_text(offset)),
+/// Whether a client sends it.
+const fn is_request(event: &Event) -> bool {
+    !matches!(
+        event,
+        Event::Kill { .. } | Event::Restart(_) | Event::Pin(_) | Event::Read(_) | Event::Forget(_)
     )
+}
+
+/// The indexes of the brokers that receive a request.
+fn asked(events: &[Event]) -> Vec<usize> {
+    let requests = events.iter().filter(|event| is_request(event));
+    Vec::from_iter(requests.filter_map(|event| index_of(event.broker())).into_set())
 }
 
 /// `ends` has the moments before and after the row in each run. The sentence says only what holds in all of them.

@@ -3,6 +3,8 @@
 //! A situation is one guarantee, with the usual orders of events that break it. Playing them takes no search.
 //! tests/situations.rs checks that they lose offsets exactly where the search finds a loss.
 
+use std::cmp::Ordering;
+
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::cluster::Loss;
 use orrery_model::protocol::design::Rules;
@@ -42,6 +44,45 @@ enum Condition {
     Assign,
     /// A broker loads an assignment late.
     Lag,
+}
+
+/// How easily a situation loses offsets, the least first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Severity {
+    Kept,
+    /// Only a transaction's new offsets are lost.
+    Dropped,
+    OnCondition,
+    Ordinarily,
+}
+
+/// What a design does about a situation in which it or kaas loses offsets.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
+pub enum Change {
+    Repaired,
+    Narrowed,
+    Same,
+    Worse,
+}
+
+impl Change {
+    /// `None` if both keep the offsets.
+    #[must_use]
+    pub fn of([kaas, own]: [Severity; 2]) -> Option<Self> {
+        Some(match own.cmp(&kaas) {
+            Ordering::Equal if own == Severity::Kept => return None,
+            Ordering::Less if own == Severity::Kept => Self::Repaired,
+            Ordering::Less => Self::Narrowed,
+            Ordering::Equal => Self::Same,
+            Ordering::Greater => Self::Worse,
+        })
+    }
+
+    #[must_use]
+    pub fn word(self) -> Message {
+        Message::new(keys::SITUATION_CHANGE).with("change", <&str>::from(self))
+    }
 }
 
 /// One situation under one design.
@@ -263,6 +304,16 @@ impl Situation {
 }
 
 impl Outcome {
+    #[must_use]
+    pub const fn severity(&self) -> Severity {
+        match self.loss {
+            None if self.is_dropped => Severity::Dropped,
+            None => Severity::Kept,
+            Some(_) if self.conditions.is_empty() => Severity::Ordinarily,
+            Some(_) => Severity::OnCondition,
+        }
+    }
+
     /// "kept", "dropped", "erased" or "rewound".
     #[must_use]
     pub fn code(&self) -> &'static str {
@@ -380,6 +431,36 @@ impl Table {
             designs.push(chosen);
         }
         designs
+    }
+
+    /// Only kaas and the chosen design. Until one is chosen, all repairs stay.
+    #[must_use]
+    pub fn compared(&self) -> Self {
+        let both = [0, self.chosen].map(|index| self.columns.get(index).cloned());
+        match self.chosen {
+            0 => self.clone(),
+            _ => Self { columns: both.into_iter().flatten().collect(), chosen: 1 },
+        }
+    }
+
+    /// Its rows: the situations in which some column loses offsets.
+    pub fn situations(&self) -> impl Iterator<Item = Situation> + Clone {
+        Situation::ALL.into_iter().filter(|situation| {
+            let mut outcomes = self.columns.iter().filter_map(|own| own.outcome(*situation));
+            outcomes.any(|own| own.severity() != Severity::Kept)
+        })
+    }
+
+    /// Whether it compares two designs, so that each row ends with their [`Self::change`].
+    #[must_use]
+    pub const fn has_changes(&self) -> bool {
+        self.columns.len() == 2
+    }
+
+    #[must_use]
+    pub fn change(&self, situation: Situation) -> Option<Change> {
+        let [kaas, own] = self.columns.as_slice() else { return None };
+        Change::of([kaas.outcome(situation)?.severity(), own.outcome(situation)?.severity()])
     }
 
     /// The column of any design.

@@ -86,6 +86,8 @@ fn a_combination_has_a_column_of_its_own_and_no_real_runs() {
 fn a_stale_cache_is_shown_by_a_second_crash_and_not_by_a_pin() {
     let table = Table::of(patched("if-uncached")).unwrap();
     let sequence = table.main_outcome().unwrap().sequence().unwrap();
+    assert_eq!((sequence.sentences.len(), sequence.lanes.len()), (3, 2));
+    let sequence = sequence.whole.unwrap();
     let text = Vec::from_iter(sequence.sentences.iter().map(|sentence| sentence.text())).join("\n");
     assert_eq!((text.matches("crashes").count(), text.contains("pin")), (2, false), "{text}");
     assert_eq!(sequence.runs[1].result.text(), "Partition 0 is rewound from 40 to 10");

@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use super::labels::{choice_label, reason_for, rule_title};
 use super::section::Section;
-use super::selection::select_cell;
+use super::selection::{Selection, select_cell, show_all_repairs};
 use crate::app::Open;
 use crate::app::document::{Document, DocumentAction};
 use crate::app::messages::{keys, say, t, tell};
@@ -18,6 +18,8 @@ use crate::views::cluster::state::{Comparison, Setting, group_route};
 use crate::widgets::choice::Choice;
 use crate::widgets::ui;
 
+/// The walkthrough that compares the repairs of lost offsets.
+const WORKED_EXAMPLE: &str = "design-repairs";
 const INTERVALS_MS: [u64; 7] = [100, 250, 500, 1_000, 2_000, 5_000, 10_000];
 
 #[derive(PartialEq, Properties)]
@@ -43,6 +45,7 @@ pub fn Choices(props: &ChoicesProps) -> Html {
                 </button>
                 if is_open {
                     for rule in section.rules() { { rule_field(props, rule) } }
+                    if section == Section::Offsets { { repairs_link(view) } }
                     if section == Section::Timers {
                         for (timer, ms) in TIMERS.into_iter().zip(design.intervals) { { timer_field(props, timer, ms) } }
                     }
@@ -55,6 +58,27 @@ pub fn Choices(props: &ChoicesProps) -> Html {
             <div>{ for Section::ALL.map(section) }</div>
             if !design.is_kaas() { <button type="button" class="link" onclick={reset}>{ t(keys::DESIGN_RESET) }</button> }
         </>
+    }
+}
+
+/// Leads from the chosen design to all repairs, and from those to their worked example.
+fn repairs_link(view: &ClusterViewProps) -> Html {
+    let has_all = Selection::of(&view.options, &view.document).has_all_repairs;
+    let is_changed = !view.document.design().is_kaas();
+    let on_navigate = view.on_navigate.clone();
+    let toggle = move |_| {
+        // The selected cell may have no place among two columns.
+        if has_all {
+            on_navigate.emit(select_cell(None));
+        }
+        on_navigate.emit(show_all_repairs(!has_all));
+    };
+    let example = view.on_navigate.reform(|_| Navigation::Present(Some(WORKED_EXAMPLE)));
+    html! {
+        <div class="row design-links">
+            if is_changed { <button type="button" class="link" onclick={toggle}>{ t(if has_all { keys::DESIGN_OWN_REPAIR } else { keys::DESIGN_ALL_REPAIRS }) }</button> }
+            if has_all || !is_changed { <button type="button" class="link" onclick={example}>{ t(keys::DESIGN_EXAMPLE) }</button> }
+        </div>
     }
 }
 
@@ -84,6 +108,9 @@ fn setter(ChoicesProps { view, section }: &ChoicesProps, rule: &'static str) -> 
 
 fn rule_field(props: &ChoicesProps, rule: &'static Rule) -> Html {
     let (view, is_faulty) = (&props.view, props.section == Section::Faulty);
+    // The figure of a repair shows what it does.
+    let is_described = props.section != Section::Offsets
+        || Selection::of(&view.options, &view.document).has_all_repairs;
     let selected = view.document.design().get(rule.id);
     let released = view.document.design().released();
     let is_adopted = |variant| released.with(rule.id, variant).is_some_and(|own| own.is_adopted());
@@ -114,7 +141,7 @@ fn rule_field(props: &ChoicesProps, rule: &'static Rule) -> Html {
                     <button type="button" class="link" aria-label={format!("{}: {label}", t(keys::DESIGN_SHOW))} onclick={example}>{ t(keys::DESIGN_SHOW) }</button>
                 }
                 if is_changed {
-                    <p {id} class="hint">
+                    <p {id} class={classes!("hint", (!is_described).then_some("visually-hidden"))}>
                         if let Some(effect) = description.filter(|_| !is_faulty) { { effect }{ " " } }
                         <code>{ format!("{}={variant}", rule.id) }</code>
                     </p>

@@ -23,14 +23,10 @@ use self::section::Section;
 pub use self::slides::PresentReview;
 use crate::app::commands::{Command, use_commands};
 use crate::app::messages::{keys, t};
-use crate::app::route::Navigation;
 use crate::platform::{browser, dom};
 use crate::views::cluster::ClusterViewProps;
 use crate::views::cluster::editors::kaas_only;
 use crate::views::cluster::state::{Comparison, Setting};
-
-/// The walkthrough that compares the repairs of lost offsets.
-const WORKED_EXAMPLE: &str = "design-repairs";
 
 #[component]
 pub fn DesignView(props: &ClusterViewProps) -> Html {
@@ -57,16 +53,11 @@ pub fn DesignView(props: &ClusterViewProps) -> Html {
     let (review, section) =
         (use_review(document, population), Section::open(&props.options, document));
     let choices = html! { <Choices view={props.clone()} {section} /> };
-    let example = (props.on_navigate).reform(|_| Navigation::Present(Some(WORKED_EXAMPLE)));
     html! {
         <div class="cluster design">
-            <section class="design-choices" aria-labelledby="design-title" tabindex="-1">
+            <section class="design-choices" aria-label={t(keys::DESIGN_TITLE)} tabindex="-1">
                 <button type="button" class="link" aria-label={t(keys::DESIGN_BACK)} onclick={on_close.reform(|_| ())}>{ "‹ " }{ t(keys::DESIGN_CLUSTER) }</button>
-                <h2 id="design-title">{ t(keys::DESIGN_TITLE) }</h2>
-                <p class="lead">
-                    { t(keys::DESIGN_LEAD) }{ " " }{ crate::views::cluster::version::choice(document, &props.on_action) }{ " " }
-                    if section == Section::Offsets { <button type="button" class="link" onclick={example}>{ t(keys::DESIGN_EXAMPLE) }</button> }
-                </p>
+                <div class="row design-title"><h2>{ t(keys::DESIGN_LEAD) }</h2>{ crate::views::cluster::version::choice(document, &props.on_action) }</div>
                 { kaas_only(document, &props.on_action, choices) }
             </section>
             <Results view={props.clone()} {review} {on_close} />

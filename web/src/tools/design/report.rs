@@ -14,20 +14,19 @@ pub struct Shown {
     pub review: Same<Known>,
     /// The selected order of events, or the shares.
     pub picture: Option<Same<Picture>>,
-    pub is_of_offsets: bool,
+    /// The table above an order of events.
+    pub table: Option<Picture>,
 }
 
 impl Shown {
     /// The lines below the figure.
     pub fn lines(&self) -> &[Line] {
         let [of_offsets, of_placement] = &self.review.comparison.lines;
-        if self.is_of_offsets { of_offsets } else { of_placement }
+        if self.table.is_some() { of_offsets } else { of_placement }
     }
 
     fn pictures(&self) -> Vec<Picture> {
-        let table = &self.review.comparison.table;
-        let table = self.is_of_offsets.then(|| Picture::Repairs(table.clone()));
-        table.into_iter().chain(self.picture.as_deref().cloned()).collect()
+        self.table.iter().chain(self.picture.as_deref()).cloned().collect()
     }
 }
 

@@ -17,7 +17,7 @@ use crate::app::messages::{keys, t, tell};
 use crate::app::route::Navigation;
 use crate::app::share::screen::{Screen, use_screen};
 use crate::platform::dom;
-use crate::tools::picture::DrawnPicture;
+use crate::tools::picture::{DrawnPicture, use_earlier_steps};
 use crate::views::background::use_background;
 use crate::views::cluster::ClusterViewProps;
 use crate::views::cluster::state::{self, Setting};
@@ -70,6 +70,7 @@ pub fn Results(props: &ResultsProps) -> Html {
     let outcome = selection.outcome(&comparison.table).cloned();
     let events =
         use_memo(outcome.clone(), |outcome| Picture::of_outcome(outcome.as_ref()?).map(Same::new));
+    let (events, earlier) = use_earlier_steps((*events).clone());
     let population = selection.shares().filter(|_| review.has_clusters);
     let (shares, is_pending) =
         use_background((view.document.clone(), population), async |(document, population), _| {
@@ -83,8 +84,8 @@ pub fn Results(props: &ResultsProps) -> Html {
     let is_busy = !review.is_complete() && review.error.is_none();
     let shown = Rc::new(Shown {
         review: review.clone(),
-        picture: if is_of_offsets { (*events).clone() } else { shares.clone() },
-        is_of_offsets,
+        picture: if is_of_offsets { events.clone() } else { shares.clone() },
+        table: is_of_offsets.then(|| comparison.repairs(selection.has_all_repairs)),
     });
     let lines = shown.lines();
     use_screen(match is_busy || is_pending {
@@ -100,15 +101,19 @@ pub fn Results(props: &ResultsProps) -> Html {
                 if is_busy { { review.progress() } }
             </header>
             <div class="design-results" tabindex="0" role="region" aria-label={t(keys::DESIGN_RESULTS)}>
-                if let Some(outcome) = outcome.filter(|_| is_of_offsets) {
-                    { offsets::table(props, &outcome, &on_open) }
-                    if let Some(events) = &*events { { offsets::events(props, &outcome, events) } }
+                if let (Some(outcome), Some(Picture::Repairs(table))) = (outcome, &shown.table) {
+                    { offsets::table(props, table, &outcome, &on_open) }
+                    if let Some(events) = &events { { offsets::events(props, &outcome, events, earlier) } }
                 } else if let Some(picture) = shares {
                     { placement(props, &picture, is_pending || !review.has_clusters) }
                 } else if population.is_some() && !is_pending {
                     <p class="card">{ tell(&core::REVIEW_NO_GROUPS.into()) }</p>
                 }
-                if !lines.is_empty() { <ul class="card design-lines">for own in lines { { line(props, own, &on_open) } }</ul> }
+                if is_of_offsets {
+                    <div class="row design-links">for own in lines { { links(props, own, own.summary.as_ref().map(tell), &on_open) } }</div>
+                } else if !lines.is_empty() {
+                    <ul class="card design-lines">for own in lines { { line(props, own, &on_open) } }</ul>
+                }
             </div>
             if let Some(opened) = *opened { { dialog(props, opened, on_open.reform(|()| None)) } }
             if let Some(dialog) = counterexample(props) { { dialog } }
@@ -138,7 +143,6 @@ fn placement(props: &ResultsProps, picture: &Same<Picture>, is_outdated: bool) -
 }
 
 fn line(props: &ResultsProps, line: &Line, on_open: &Callback<Option<Opened>>) -> Html {
-    let opener = |text, opened| link(t(text), None, on_open.reform(move |_| Some(opened)));
     let class = match line.tone {
         Tone::Ok => "better",
         Tone::Error | Tone::Warning => "worse",
@@ -150,15 +154,33 @@ fn line(props: &ResultsProps, line: &Line, on_open: &Callback<Option<Opened>>) -
                 if let Some(lead) = &line.lead { <b class={classes!("design-trend", class)}>{ tell(lead) }</b>{ " " } }
                 { for line.text.iter().map(tell) }
             </p>
-            { match line.details {
-                Details::Guarantees => opener(keys::DESIGN_ALL_GUARANTEES, Opened::Guarantees),
-                Details::Upgrade => opener(keys::DESIGN_DETAILS, Opened::Upgrade),
-                Details::Offsets => link(t(keys::VERIFY_SHOW), None, props.view.on_navigate.reform(|_| {
-                    dom::focus(".design-results");
-                    Section::Offsets.opening()
-                })),
-                Details::Costs => html! { <>{ opener(keys::DESIGN_ALL_COSTS, Opened::Costs) }{ opener(keys::DESIGN_LIMITS, Opened::Limits) }</> },
-            } }
+            { links(props, line, None, on_open) }
         </li>
+    }
+}
+
+/// The links to a line's details. `text` takes the place of their usual name.
+fn links(
+    props: &ResultsProps,
+    line: &Line,
+    text: Option<String>,
+    on_open: &Callback<Option<Opened>>,
+) -> Html {
+    let opener = |usual, opened| {
+        link(text.clone().unwrap_or_else(|| t(usual)), None, on_open.reform(move |_| Some(opened)))
+    };
+    match line.details {
+        Details::Guarantees => opener(keys::DESIGN_ALL_GUARANTEES, Opened::Guarantees),
+        Details::Upgrade => opener(keys::DESIGN_DETAILS, Opened::Upgrade),
+        Details::Offsets => {
+            let onclick = props.view.on_navigate.reform(|_| {
+                dom::focus(".design-results");
+                Section::Offsets.opening()
+            });
+            link(t(keys::VERIFY_SHOW), None, onclick)
+        }
+        Details::Costs => {
+            html! { <>{ opener(keys::DESIGN_ALL_COSTS, Opened::Costs) }{ opener(keys::DESIGN_LIMITS, Opened::Limits) }</> }
+        }
     }
 }

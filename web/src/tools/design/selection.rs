@@ -8,6 +8,7 @@ use crate::app::document::Document;
 use crate::app::route::{Navigation, Options, View};
 
 const CELL: &str = "cell";
+const REPAIRS: &str = "repairs";
 const POPULATION: &str = "population";
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -15,15 +16,22 @@ pub struct Selection {
     pub section: Section,
     /// A row, and the index of a column.
     cell: Option<(Situation, usize)>,
+    /// Whether each repair has a column, although one is chosen.
+    pub has_all_repairs: bool,
     pub population: Population,
 }
 
 impl Selection {
     pub fn of(options: &Options, document: &Document) -> Self {
         let cell = options.get(CELL).and_then(|cell| cell.split_once(':'));
+        let cell = cell.and_then(|(row, column)| row.parse().ok().zip(column.parse().ok()));
+        let design = document.design();
+        let is_of_other =
+            cell.is_some_and(|(_, column)| Table::designs(design).get(column) != Some(&design));
         Self {
             section: Section::open(options, document),
-            cell: cell.and_then(|(row, column)| row.parse().ok().zip(column.parse().ok())),
+            cell,
+            has_all_repairs: is_of_other || options.get(REPAIRS).is_some(),
             population: options.parse(POPULATION).unwrap_or(Population::Generated),
         }
     }
@@ -43,6 +51,10 @@ impl Selection {
 pub fn select_cell(cell: Option<(Situation, usize)>) -> Navigation {
     let value = cell.map(|(row, column)| format!("{}:{column}", <&str>::from(row)));
     Navigation::SetOption(View::Cluster, CELL, value)
+}
+
+pub fn show_all_repairs(all: bool) -> Navigation {
+    Navigation::SetOption(View::Cluster, REPAIRS, all.then(|| "all".to_owned()))
 }
 
 pub fn select_population(population: Population) -> Navigation {

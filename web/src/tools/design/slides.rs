@@ -25,8 +25,12 @@ pub fn PresentReview(props: &ReviewProps) -> Html {
     let review = use_review(&props.document, selection.population);
     let slides = use_memo((review.clone(), selection), |(review, selection)| {
         let comparison = review.is_complete().then_some(&review.comparison)?;
-        let slides =
-            review_slides(comparison, selection.outcome(&comparison.table)?, selection.shares());
+        let slides = review_slides(
+            comparison,
+            selection.outcome(&comparison.table)?,
+            selection.shares(),
+            selection.has_all_repairs,
+        );
         let titled = props.document.with_title(|locale| say(keys::DESIGN_RESULTS).text_in(locale));
         Some(titled.apply(DocumentAction::SetWalkthrough(slides)))
     });

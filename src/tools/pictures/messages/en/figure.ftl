@@ -10,7 +10,7 @@ figure-copies-ends = Log end offsets of { $name }
 figure-copies-brokers = Brokers, and the groups that they coordinate
 figure-copies-more = { $count } more, of which { $affected } affected
 figure-copies-omitted = Further problems, listed below: { $count }
-figure-copies-rewound = { $value } (may have skipped). Restore it to { $former }
+figure-copies-rewound = { $value }, but it may have been lost too, and reset past unread records. Restore it to { $former }
 figure-copies-state = { $state ->
     [lost] Lost, and cannot be restored
     [restorable] Lost. Restore it to { $former }

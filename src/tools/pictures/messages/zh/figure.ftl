@@ -10,7 +10,7 @@ figure-copies-ends = { $name } 的日志末端 Offset
 figure-copies-brokers = 各 broker 及其协调的组
 figure-copies-more = 另有 { $count } 个，其中 { $affected } 个受影响
 figure-copies-omitted = 另有 { $count } 个问题，见下方列表
-figure-copies-rewound = { $value }（可能跳过了记录）。恢复为 { $former }
+figure-copies-rewound = { $value }，但它可能也曾丢失，随后被重置而越过了未读记录。恢复为 { $former }
 figure-copies-state = { $state ->
     [lost] 已丢失，无法恢复
     [restorable] 已丢失，应恢复为 { $former }

@@ -11,15 +11,22 @@ review-scope = { $changes ->
     [one] 1 broker
    *[other] { $brokers } brokers
 }.
-review-kaas-loses = In kaas { $version }, a move can lose offsets, and { $broken } of { $total } guarantees do not hold
-review-kaas-breaks = In kaas { $version }, { $broken } of { $total } guarantees do not hold
+review-kaas-loses = kaas { $version } has { $count ->
+    [one] 1 way
+   *[other] { $count } ways
+} to lose offsets
+review-repairs = { $name } repairs { $count } of { $total } ways to lose offsets{ $partly ->
+    [0] {""}
+   *[other] , and { $partly } partly
+}
+review-narrows = { $name } only partly repairs { $partly } of { $total } ways to lose offsets
 risk-moves = { $cause }: { $group } moves from { $from } to { $to }
 risk-moves-on = { $cause }: { $group } moves from { $from } to { $to }, and later to { $last }
 risk-restarted = { $cause }: { $to } takes { $group } over again, with empty memory
 risk-may-have-left = Earlier, { $group } may have moved from { $to } to { $from }
 risk-returns = { $cause }: { $group } returns to { $to }, whose memory is stale
-review-remedy = “{ $name }” would keep the stored offsets in all these situations.
-review-remedy-drops = “{ $name }” would keep the stored offsets in all these situations, but not the new ones of a transaction.
+review-remedy = “{ $name }” would keep all stored offsets.
+review-remedy-drops = “{ $name }” would keep all stored offsets, but not the new ones of a transaction.
 review-no-difference = No difference from kaas was found
 review-only-loss = With your design, { $loss }
 review-gain-but-loss = { $gain }, but { $loss }
@@ -28,7 +35,7 @@ review-keeps-if = Your design keeps the offsets even if { $situation }
 review-keeps-if-except = Your design keeps the offsets even if { $situation } (except { $condition })
 review-loses-if = offsets that kaas keeps are lost if { $situation }
 review-still-loses-if = offsets are still lost if { $situation }
-review-reads-always = Your design costs one more read of the file for each commit and OffsetFetch, and assumes that no other broker writes between that read and the write
+review-reads-always = Your design costs one more read per commit and fetch, and assumes that no other broker writes between that read and the write
 review-reads-once = Your design costs one more read of the file whenever a broker has no offsets in memory
 review-refusals = Your design refuses commits after each move, so commitSync() throws
 review-newly-kept = Only your design keeps this guarantee: “{ $guarantee }”
@@ -119,6 +126,20 @@ review-line-same-moves = Moves are as in kaas.
 review-line-agreed = During the upgrade, all brokers agree on coordinators.
 review-line-more = { $count } more
 review-line-and = { $first }, and { $second }
+review-link-broken = { $count ->
+    [one] 1 other guarantee is
+   *[other] { $count } other guarantees are
+} broken
+review-link-still-broken = { $count ->
+    [one] 1 other guarantee stays
+   *[other] { $count } other guarantees stay
+} broken
+review-link-newly-broken = { $count ->
+    [one] 1 guarantee breaks
+   *[other] { $count } guarantees break
+} only in your design
+review-link-all-hold = All other guarantees hold
+review-link-upgrade = The upgrade is a risk
 review-shares = Share of the groups on each broker
 review-shares-own = Groups on each broker
 review-population-generated = { $count } generated groups

@@ -4,15 +4,19 @@ review-scope = { $changes ->
     [0] 现有的 kaas。
    *[other] 你的设计有 { $changes } 处改动。
 }在 { $groups } 个组和 { $brokers } 个 broker 上模拟。
-review-kaas-loses = 在 kaas { $version } 中，迁移可能丢失 Offset，{ $total } 项保证中有 { $broken } 项不成立
-review-kaas-breaks = 在 kaas { $version } 中，{ $total } 项保证中有 { $broken } 项不成立
+review-kaas-loses = kaas { $version } 有 { $count } 种丢失 Offset 的方式
+review-repairs = { $total } 种丢失 Offset 的方式中，{ $name }修复了 { $count } 种{ $partly ->
+    [0] {""}
+   *[other] ，部分修复 { $partly } 种
+}
+review-narrows = { $total } 种丢失 Offset 的方式中，{ $name }只部分修复了 { $partly } 种
 risk-moves = { $cause }：{ $group } 从 { $from } 迁到 { $to }
 risk-moves-on = { $cause }：{ $group } 从 { $from } 迁到 { $to }，之后又迁到 { $last }
 risk-restarted = { $cause }：{ $to } 重新接管 { $group }，内存为空
 risk-may-have-left = 此前，{ $group } 可能曾从 { $to } 迁到 { $from }
 risk-returns = { $cause }：{ $group } 迁回 { $to }，其内存已过期
-review-remedy = “{ $name }”能在以下所有情况下保住已保存的 Offset。
-review-remedy-drops = “{ $name }”能在以下所有情况下保住已保存的 Offset，但保不住事务的新 Offset。
+review-remedy = “{ $name }”可以保住所有已保存的 Offset。
+review-remedy-drops = “{ $name }”可以保住所有已保存的 Offset，但保不住事务中的新 Offset。
 review-no-difference = 没有发现与 kaas 的差别
 review-only-loss = 采用你的设计后，{ $loss }
 review-gain-but-loss = { $gain }，但{ $loss }
@@ -21,7 +25,7 @@ review-keeps-if = 如果{ $situation }，你的设计能保住 Offset
 review-keeps-if-except = 如果{ $situation }，你的设计能保住 Offset（{ $condition }除外）
 review-loses-if = 如果{ $situation }，kaas 能保住的 Offset 会丢失
 review-still-loses-if = 如果{ $situation }，Offset 仍会丢失
-review-reads-always = 代价是每次提交和 OffsetFetch 都多读一次文件，并假定这次读取与写入之间没有其他 broker 写入
+review-reads-always = 代价是每次提交和获取 Offset 都多读一次文件，并假定这次读取与写入之间没有其他 broker 写入
 review-reads-once = 代价是 broker 内存中没有 Offset 时要多读一次文件
 review-refusals = 每次迁移后它都会拒绝提交，因此 commitSync() 会抛出异常
 review-newly-kept = 只有你的设计满足这项保证：“{ $guarantee }”
@@ -102,6 +106,11 @@ review-line-same-moves = 迁移与 kaas 相同。
 review-line-agreed = 升级期间，所有 broker 对协调器的判断一致。
 review-line-more = 另有 { $count } 项
 review-line-and = { $first }，{ $second }
+review-link-broken = 另有 { $count } 项保证不成立
+review-link-still-broken = 另有 { $count } 项保证仍不成立
+review-link-newly-broken = { $count } 项保证只在你的设计中不成立
+review-link-all-hold = 其他保证全部成立
+review-link-upgrade = 升级有风险
 review-shares = 每个 broker 上组的占比
 review-shares-own = 每个 broker 上的组数
 review-population-generated = { $count } 个生成的组

@@ -3,29 +3,32 @@
 sequence-kaas = kaas { $version }
 sequence-own-design = Your design
 sequence-name = { $name }
-sequence-client = { $client ->
-    [producer] Producer
-    [both] Clients
-   *[consumer] Consumer
-}
 sequence-memory = Memory of { $broker }
 sequence-file = { $group }.json
 # shared
 sequence-empty = empty
 # shared
 sequence-down = down
-sequence-request = { $request ->
-    [join] join
-    [commit] commit { $offset }
-    [fetch] fetch
-    [send] send { $offset }
-    [end] EndTxn
-   *[delete] delete
-}
 sequence-read = read
 sequence-write = write
 sequence-delete = delete
 sequence-start = { $group } has committed { $offset } on both partitions
+sequence-since-return = { $group } committed { $stored } on { $other }. Now it returns to { $broker }, which still has { $cached ->
+    [none] no offset
+   *[other] { $cached }
+}
+sequence-since-missed = { $group } committed { $stored } on { $other }. Now it returns to { $broker }, which never noticed that it had left, and still has { $cached ->
+    [none] no offset
+   *[other] { $cached }
+}
+sequence-since-own-lag = { $group } has moved to { $other } and committed { $stored }. { $broker } has not noticed, and still has { $cached ->
+    [none] no offset
+   *[other] { $cached }
+}
+sequence-since-other-lag = { $group } has moved to { $broker }, which has { $cached ->
+    [none] no offset
+   *[other] { $cached }
+}. { $other } has not noticed, and stored { $stored }
 sequence-kill = { $broker } crashes
 sequence-restart = { $broker } starts again
 sequence-pin = { $group } is pinned to { $broker }
@@ -34,6 +37,7 @@ sequence-moves = { $event }, and { $group } moves to { $broker }
 sequence-stale = { $event }, with stale memory
 sequence-after = { $event }. { $rest }
 sequence-lags = { $event }. { $broker } has not loaded the new assignment
+sequence-only-reads = { $event }. Only “{ $design }” reads the file first
 sequence-join = The consumer joins on { $broker }
 sequence-fetch = The consumer fetches its offsets from { $broker }
 sequence-commit = { $sender ->
@@ -112,6 +116,12 @@ situation-condition = { $condition ->
    *[either] with assign() or lag
 }
 situation-qualified = { $word } { $condition }
+situation-change = { $change ->
+    [repaired] repaired
+    [narrowed] partly repaired
+    [worse] worse than kaas
+   *[same] not repaired
+}
 situation-heading = What happens to offsets if:
 situation-chosen = Your design: { $name }
 situation-real = Real brokers: failovers with a loss

@@ -4,29 +4,32 @@ sequence-kaas = kaas { $version }
 # shared
 sequence-own-design = 你的设计
 sequence-name = { $name }
-sequence-client = { $client ->
-    [producer] 生产者
-    [both] 客户端
-   *[consumer] 消费者
-}
 sequence-memory = { $broker } 的内存
 sequence-file = { $group }.json
 # shared
 sequence-empty = 空
 # shared
 sequence-down = 已宕机
-sequence-request = { $request ->
-    [join] 加入
-    [commit] 提交 { $offset }
-    [fetch] 获取
-    [send] 发送 { $offset }
-    [end] EndTxn
-   *[delete] 删除
-}
 sequence-read = 读取
 sequence-write = 写入
 sequence-delete = 删除
 sequence-start = { $group } 已在分区 0 和 1 上提交 { $offset }
+sequence-since-return = { $group } 在 { $other } 上提交了 { $stored }。现在它回到 { $broker }，其内存中{ $cached ->
+    [none] 没有该 Offset
+   *[other] 仍是 { $cached }
+}
+sequence-since-missed = { $group } 在 { $other } 上提交了 { $stored }。现在它回到 { $broker }；后者从未察觉它已迁出，内存中{ $cached ->
+    [none] 没有该 Offset
+   *[other] 仍是 { $cached }
+}
+sequence-since-own-lag = { $group } 已迁到 { $other } 并提交了 { $stored }。{ $broker } 尚未察觉，内存中{ $cached ->
+    [none] 没有该 Offset
+   *[other] 仍是 { $cached }
+}
+sequence-since-other-lag = { $group } 已迁到 { $broker }，其内存中{ $cached ->
+    [none] 没有该 Offset
+   *[other] 仍是 { $cached }
+}。{ $other } 尚未察觉，保存了 { $stored }
 sequence-kill = { $broker } 崩溃
 sequence-restart = { $broker } 重新启动
 sequence-pin = { $group } 被固定到 { $broker }
@@ -35,6 +38,7 @@ sequence-moves = { $event }，{ $group } 迁到 { $broker }
 sequence-stale = { $event }，它的内存中仍是旧的 Offset
 sequence-after = { $event }。{ $rest }
 sequence-lags = { $event }。{ $broker } 尚未加载新的分配
+sequence-only-reads = { $event }。只有“{ $design }”先读取文件
 sequence-join = 消费者在 { $broker } 上加入
 sequence-fetch = 消费者从 { $broker } 获取 Offset
 sequence-commit = { $sender ->
@@ -113,6 +117,12 @@ situation-condition = { $condition ->
    *[either] 使用 assign() 或滞后时
 }
 situation-qualified = { $condition }{ $word }
+situation-change = { $change ->
+    [repaired] 已修复
+    [narrowed] 部分修复
+    [worse] 比 kaas 更差
+   *[same] 未修复
+}
 situation-heading = Offset 会怎样，如果：
 situation-chosen = 你的设计：{ $name }
 situation-real = 真实 broker：发生丢失的故障转移
