@@ -8,16 +8,16 @@ import { chromium } from "playwright-core";
 
 import { executable, FLAGS, singleFile } from "../tests/e2e/support.mjs";
 
-/** The button of each edit, and the item of its menu. */
+/** The button of each edit, and the items of its menu. */
 const EDITS = [
   ["Kill kaas-1"],
   ["Start kaas-1"],
-  ["Pin a group to kaas-0", "billing"],
+  ["Edit pins", "billing", "Pin it to kaas-0"],
   ["+ Broker"],
   ["Remove kaas-1 from the broker set"],
   ["Kill kaas-0"],
   ["Start kaas-0"],
-  ["Pin a group to kaas-3", "email"],
+  ["Edit pins", "email", "Pin it to kaas-3"],
   ["+ Broker"],
   ["Remove kaas-2 from the broker set"],
 ];
@@ -27,10 +27,10 @@ try {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, locale: "en-US" });
   await page.goto(process.argv[2] ? pathToFileURL(process.argv[2]).href : singleFile);
   const rows = [];
-  for (const [name, item] of EDITS) {
+  for (const [name, ...items] of EDITS) {
     const times = page.evaluate(watchEdit);
     await page.getByRole("button", { name, exact: true }).click();
-    if (item) await page.getByRole("menuitem", { name: item }).click();
+    for (const item of items) await page.getByRole("menuitem", { name: item }).click();
     rows.push({ edit: name, ...(await times) });
   }
   console.table(rows);

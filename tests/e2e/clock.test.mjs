@@ -15,7 +15,7 @@ test("a kill rests where its effects end, and an outage of all brokers has its w
   await button(page, "Skip to the brokers").press("Enter");
   assert.equal(await page.locator("[data-broker=kaas-0] :focus").count(), 1);
   await button(page, "Kill kaas-1").click();
-  assert.deepEqual((await costs(page))["Records processed twice"], ["246", "984"]);
+  assert.deepEqual((await costs(page))["Records processed twice"], ["984"]);
   assert.equal(await page.getByRole("timer").textContent(), "00:46.0");
   assert.equal(await page.locator(".playhead").count(), 1);
   assert.equal(await button(page, "Show how").count(), 1);
@@ -59,7 +59,7 @@ test("the mark of an instant rebalance opens into its states, and the deck has a
   const { x, y, height } = await page.locator(".rebalance").boundingBox();
   await page.mouse.click(x + 3, y + height / 2);
   await page.getByText("PreparingRebalance → CompletingRebalance → Stable").waitFor();
-  assert.match(await story(page).locator("[aria-current]").textContent(), /^PreparingRebalance/);
+  assert.match(await story(page).locator("[aria-current]").textContent(), /\(PreparingRebalance\)/);
   await page.keyboard.press("End");
   await button(page, "Present").click();
   for (const title of [/^billing-2 crashed/, /^Consumers are told to rejoin/]) {

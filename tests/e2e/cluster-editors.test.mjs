@@ -85,8 +85,11 @@ test("a red mark has its message and no green banner, and Apply stays at the edi
   await assertInViewport(error);
   assert.equal(await status.locator(".ok").count(), 0);
 
-  // Undo changes the version and the edited line at once.
+  // Undo gives the text back as a draft. Without it, the version and the edited line change at once.
   await button(page, "Undo").click();
+  await status.getByText("Not applied yet.").waitFor();
+  await assertTexts(edited, ['"health": "dead",']);
+  await button(editor, "Discard changes").click();
   await assertTexts(status.locator(".ok"), ["Version 3 is in use."]);
   await assertTexts(edited, ['"health": "alive",']);
   await assertInViewport(edited);
@@ -289,7 +292,7 @@ test("one click shows a variant on a fresh page, with its stale groups drawn", a
       .getByRole("button", { name: /, stale group$/ })
       .nth(3),
   );
-  await assertInViewport(region(page, "kaas' rules").getByText("4 swept from memory"));
+  await assertInViewport(region(page, "kaas' rules").getByText("Swept 4"));
 });
 
 test("a phone shows the faulty run first, and both runs with their brokers in order", async (t) => {
@@ -306,7 +309,7 @@ test("a phone shows the faulty run first, and both runs with their brokers in or
   const order = ["kaas-0", "kaas-1", "kaas-2"];
   assert.deepEqual(await brokers("Faulty rule: Sweep of owned groups only", "4 stale groups in memory"), order);
   await real.click();
-  assert.deepEqual(await brokers("kaas' rules", "4 swept from memory"), order);
+  assert.deepEqual(await brokers("kaas' rules", "Swept 4"), order);
 });
 
 test("timestamps stay within the editor's pane", async (t) => {
@@ -338,4 +341,33 @@ test("after an action the text has most of the column, and each unknown broker i
     "Line 3: orders is pinned to other-7, which is not a broker.",
   ]);
   await assertTexts(editor.locator(".cm-activeLine"), [`${lines[1]},`]);
+});
+
+test("Ctrl+Enter applies only a change, a listed broker that does not exist is named, and Undo brings the text back", async (t) => {
+  const page = await openPage(t);
+  const editor = await openAssignment(page);
+  await page.keyboard.press("ControlOrMeta+Enter");
+  await settled(page);
+  assert.equal(await page.locator(".story-action").count(), 0);
+  await editor.getByRole("textbox").press("ControlOrMeta+a");
+  await page.keyboard.press("ControlOrMeta+c");
+  const text = await page.evaluate(() => navigator.clipboard.readText());
+  await paste(page, text.replace('"id": "kaas-2"', '"id": "kass-2"'));
+  await editor.getByText(/^kass-2 is in brokers, but is not a broker of this cluster. Did you mean kaas-2/).waitFor();
+  await button(editor, "Apply").click();
+  await settled(page);
+  await button(page, "Undo").click();
+  await editor.getByText(/^Not applied yet/).waitFor();
+  await editor.getByText(/^kass-2 is in brokers/).waitFor();
+  await button(page, "Redo").click();
+  await editor.getByText(/^Not applied yet/).waitFor({ state: "detached" });
+});
+
+test("on a phone, Apply is in view while the text is edited", async (t) => {
+  const page = await openPage(t, { context: PHONE });
+  await button(page, "Kill kaas-1").click();
+  await settled(page);
+  const editor = await openAssignment(page);
+  await page.keyboard.type(" ");
+  await assertInViewport(button(editor, "Apply"));
 });

@@ -84,7 +84,7 @@ test("several selected groups are pinned at once, which is one undo step", async
   await groupChip(page, "search").click({ modifiers: ["Shift"] });
   await choose(page, "Pin to broker", "kaas-2");
   await assertHeadline(page, /^Pinned email and search to kaas-2/);
-  assert.deepEqual(await groupsOn(page, "kaas-2"), ["inventory", "orders", "shipping", "email", "search"]);
+  assert.deepEqual(await groupsOn(page, "kaas-2"), ["email", "search", "inventory", "orders", "shipping"]);
   await button(page, "Undo").click();
   assert.deepEqual(await groupsOn(page, "kaas-2"), ["inventory", "orders", "shipping"]);
   await button(page, "Delete groups").click();
@@ -138,7 +138,7 @@ test("five brokers are whole beside the editor, and the drawer leaves the inspec
   // Not a double click: a headline of another height moves the button.
   for (let count = 0; count < 2; count++) await button(page, "+ Broker").click();
   const inspector = await inspect(page, "search");
-  await button(page, "Edit as text").click();
+  await button(page, "Edit assignment.json").click();
   await settled(page);
   for (const broker of ["kaas-0", "kaas-4"]) await assertInViewport(brokerCard(page, broker));
   await button(region(page, "assignment.json"), "Close").click();

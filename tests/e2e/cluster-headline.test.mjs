@@ -81,7 +81,7 @@ test("a pin to an unknown broker is named, and its correction is explained", asy
   await button(editor, "Did you mean kaas-2?").click();
   await button(editor, "Apply").click();
   await button(editor, "Close").click();
-  await button(page, "Explain a move").click();
+  await inspect(page, "search");
   await assertInViewport(page.getByRole("heading", { name: "Why kaas-2?" }));
   assert.doesNotMatch(await groupChip(page, "search").innerText(), /kass-2/);
   await openAssignment(page);
@@ -136,10 +136,10 @@ test("a kill says what it repeated, how offsets can be lost, and why the moved g
   await chooseOldRelease(page);
   await button(page, "Kill kaas-1").click();
   await withDetails(page, () =>
-    page.getByRole("table", { name: "Costs since the action, at 10 records/s per partition" }).waitFor(),
+    page.getByRole("table", { name: "All groups since the action, at 10 records/s per partition" }).waitFor(),
   );
   assert.match(await notes(page), /loses offsets if a commit reaches the new coordinator before the first JoinGroup/);
-  assert.deepEqual(await costs(page), { "Records processed twice": ["246", "984"] });
+  assert.deepEqual(await costs(page), { "Records processed twice": ["984"] });
   assert.match(await notes(page), /The 4 moved groups have no pin: the controller pins only groups that a running/);
 });
 

@@ -22,7 +22,7 @@ import { brokerCard, groupChip, inspect, region, settled } from "./support/panel
 
 const GROUP_FIGURE = "/#group=search&cluster.figure=group";
 
-const route = (page) => page.getByRole("img", { name: /^Route of/ });
+const route = (page) => page.getByRole("img", { name: /^How .* finds its coordinator/ });
 const chart = (page) => page.getByRole("img", { name: /^Ownership chart/ });
 const exportedSvg = async (page) => (await downloaded(page, () => choose(page, "Share", "Download image (SVG)"))).text;
 
@@ -76,22 +76,19 @@ test("the chart's gaps on the page add up to the unconsumed time that `run` repo
   assert.ok(most - least < reported / 5, `drawn ${least} to ${most}`);
 });
 
-test("pointing at a group draws its route, and a crash leaves a trail", async (t) => {
+test("pointing at a group draws its route, which a crash leads to the fallback", async (t) => {
   const page = await openPage(t);
   await chooseOldRelease(page);
   await groupChip(page, "search").hover();
   assert.match(
     await route(page).getAttribute("aria-label"),
-    /^Route of search.* slot 1 \(hash mod 3 = 1\)\. Alive set: kaas-1 is alive\. Coordinator: kaas-1\.$/,
+    /^How search finds.* kaas-1 \(hash mod 3 = 1\)\. Alive set\. Is that broker alive\? Yes, kaas-1 is alive\. Coordinator: kaas-1\.$/,
   );
   await button(page, "Kill kaas-1").click();
   await settled(page);
   await groupChip(page, "search").focus();
-  assert.match(
-    await route(page).getAttribute("aria-label"),
-    /kaas-1 is dead, and 2 brokers are alive; slot 1 mod 2 picks the second, kaas-2\./,
-  );
-  assert.equal(await page.locator(".trail").count(), 1);
+  assert.match(await route(page).getAttribute("aria-label"), /No, kaas-1 is dead\. The fallback is kaas-2\./);
+  assert.equal(await page.locator(".route-fallback").count(), 1);
   await assertInViewport(brokerCard(page, "kaas-2"));
   await assertInViewport(page.getByRole("navigation", { name: "Actions and phases" }).locator("[aria-current]"));
   assert.deepEqual(await legend(page).allTextContents(), ["can lose offsets"]);

@@ -21,16 +21,33 @@ async function pressOn(page, name, ...keys) {
 
 test("a pin is added, moved and removed in its row with the keyboard", async (t) => {
   const page = await openPage(t);
-  await pressOn(page, "Pin a group to kaas-0", "Enter", "Enter");
+  await pressOn(page, "+ Pin", "Enter", "Enter", "Enter");
   assert.ok((await groupsOn(page, "kaas-0")).includes("billing"));
-  await pressOn(page, "Pins to kaas-0", "Enter", "End");
+  await pressOn(page, "Edit pins", "Enter");
+  assert.equal(await page.locator(":focus").textContent(), "billing: pinned to kaas-0");
   await assertAccessible(page);
-  await page.keyboard.press("Enter");
+  for (const key of ["Enter", "ArrowDown", "Enter"]) await page.keyboard.press(key);
   await settled(page);
   assert.ok((await groupsOn(page, "kaas-2")).includes("billing"));
-  await pressOn(page, "Pins to kaas-2", "Enter", "Enter");
+  await pressOn(page, "Edit pins", "Enter", "Enter", "r", "Enter");
   assert.ok((await groupsOn(page, "kaas-1")).includes("billing"));
-  assert.equal(await page.getByRole("button", { name: /^Pins to/ }).count(), 0);
+  assert.equal(await page.locator(":focus").textContent(), "+ Pin");
+});
+
+test("a broker's cross and menu appear on hover and focus, and always on a touch screen", async (t) => {
+  const parts = (page) => [page.locator(".file-slot > .ic").first(), page.locator(".cluster-card .menu").first()];
+  const shown = (page) =>
+    Promise.all(parts(page).map((part) => part.evaluate((node) => getComputedStyle(node).opacity === "1")));
+  const page = await openPage(t);
+  assert.deepEqual(await shown(page), [false, false]);
+  await page.locator(".file-slot").first().hover();
+  assert.deepEqual(await shown(page), [true, false]);
+  await button(page, "Kill kaas-0").press("Tab");
+  assert.deepEqual(await shown(page), [true, true]);
+  const tablet = await openPage(t, { context: { hasTouch: true } });
+  assert.deepEqual(await shown(tablet), [true, true]);
+  await button(tablet, "Remove kaas-0 from the broker set").tap();
+  await assertHeadline(tablet, /^Removed kaas-0/);
 });
 
 test("the switch drains a broker and starts it again, and the cross removes it", async (t) => {
@@ -45,43 +62,43 @@ test("the switch drains a broker and starts it again, and the cross removes it",
   assert.deepEqual(await entries(), ["slot 0: kaas-0", "slot 1: kaas-2", "alive", "alive"]);
 });
 
-/** Opens the menu that pins a group to kaas-0, and returns the middle of its cross, which the menu covers. */
-async function coverCross(page) {
-  const cross = button(page, "Remove kaas-0 from the broker set");
-  const box = await cross.boundingBox();
-  await button(page, "Pin a group to kaas-0").click();
-  return { cross, x: box.x + box.width / 2, y: box.y + box.height / 2 };
+/** Opens the pins of billing, and returns the switch of kaas-1 and a point at which an item covers it. */
+async function coverSwitch(page) {
+  const entry = page.getByRole("button", { name: /^Drain kaas-1/ });
+  await choose(page, "+ Pin", "billing");
+  const [below, above] = await Promise.all([entry, item(page, "Pin it to kaas-2")].map((one) => one.boundingBox()));
+  return { entry, x: Math.max(below.x, above.x) + 30, y: Math.max(below.y, above.y) + 3 };
 }
 
-test("the cross below a closed menu explains itself only once the pointer moves", async (t) => {
+test("the switch below a closed menu explains itself only once the pointer moves", async (t) => {
   const page = await openPage(t, { context: { viewport: { width: 1280, height: 720 } } });
-  const { cross, x, y } = await coverCross(page);
+  const { entry, x, y } = await coverSwitch(page);
   await page.mouse.click(x, y);
-  await assertHeadline(page, /^Pinned billing to kaas-0/);
-  const tooltip = () => cross.evaluate((node) => getComputedStyle(node, "::after").content);
+  await assertHeadline(page, /^Pinned billing to kaas-2/);
+  const tooltip = () => entry.evaluate((node) => getComputedStyle(node, "::after").content);
   await page.locator(".file-entry:hover").waitFor();
   assert.equal(await tooltip(), "none");
   await page.mouse.move(x + 1, y);
   await rendered(page);
-  assert.match(await tooltip(), /Remove kaas-0/);
+  assert.match(await tooltip(), /Drain kaas-1/);
 });
 
-test("further clicks on a group to pin neither press nor focus the cross below it", async (t) => {
+test("further clicks on a group to pin neither press nor focus the switch below it", async (t) => {
   const page = await openPage(t, { context: { viewport: { width: 1280, height: 720 } } });
-  const { cross, x, y } = await coverCross(page);
+  const { entry, x, y } = await coverSwitch(page);
   await page.mouse.click(x, y, { clickCount: 3, delay: 50 });
   await settled(page);
-  await assertHeadline(page, /^Pinned billing to kaas-0/);
-  assert.equal(await cross.count(), 1);
-  assert.equal(await cross.evaluate((node) => node === document.activeElement), false);
+  await assertHeadline(page, /^Pinned billing to kaas-2/);
+  assert.equal(await entry.count(), 1);
+  assert.equal(await entry.evaluate((node) => node === document.activeElement), false);
 });
 
 test("on a phone, the title of each row opens its entries", async (t) => {
   const page = await openPage(t, { context: { viewport: { width: 390, height: 844 } } });
   for (const text of ["kaas-orrery", "Take the two-minute tour"])
     await assertInViewport(page.getByText(text, { exact: true }));
-  await choose(page, "Pins", "Pin a group to kaas-0");
-  await item(page, "search").click();
+  await choose(page, "Pins", "search");
+  await item(page, "Pin it to kaas-0").click();
   await settled(page);
   assert.ok((await groupsOn(page, "kaas-0")).includes("search"));
   await choose(page, "Broker set", "Add a broker");
@@ -93,9 +110,10 @@ test("on a phone, the title of each row opens its entries", async (t) => {
 
 test("the editor shows the form of a pin, and inserts one", async (t) => {
   const page = await openPage(t);
-  await button(page, "Edit as text").click();
+  await button(page, "Edit assignment.json").click();
   await assertInViewport(page.locator("code", { hasText: '"consumerGroups"' }));
   await button(page, "Insert a pin").click();
+  await assertInViewport(page.locator(".cm-activeLine", { hasText: '"broker": "kaas-0"' }));
   await button(page, "Apply").click();
   await settled(page);
   assert.ok((await groupsOn(page, "kaas-0")).includes("billing"));
@@ -115,13 +133,13 @@ test("a kill has a short conclusion and its two worst costs, and Undo brings the
   assert.deepEqual(await page.locator(".story-action, h1, .story-risk").allTextContents(), [
     "kaas-1 crashed",
     "4 of 10 groups moved to kaas-2",
-    "4 groups can have offsets erased on real kaas 0.3.7. They lost none in this run. A loss needs a commit before the first JoinGroup. Show how",
+    "4 groups can have offsets erased on real kaas 0.3.7. An early commit would overwrite offsets that the new coordinator has not read. They lost none in this run. Show how",
   ]);
-  assert.equal((await mainCosts(page))[1], "984 records processed twice (246 in billing)");
+  assert.equal((await mainCosts(page))[1], "984 records processed twice");
   assert.equal((await costs(page))["Records skipped"], undefined);
   await showSystem(page, "Both");
   await assertInViewport(page.locator(".story-risk"));
-  await assertInViewport(button(page, "All costs and assumptions"));
+  await assertInViewport(button(page, "All costs"));
 });
 
 test("the cards and the table mark the groups that can lose offsets, only in kaas", async (t) => {
@@ -150,7 +168,7 @@ test("typing a group's name in the menu of pins selects that group", async (t) =
   await button(page, "Add 3 groups").click();
   await settled(page);
   for (const name of ["billing", "billing-eu"]) {
-    await button(page, "Pin a group to kaas-0").press("Enter");
+    await button(page, "+ Pin").press("Enter");
     await page.locator("[role=menuitem]:focus").waitFor();
     await page.keyboard.type(name);
     assert.equal(await page.locator(":focus").textContent(), name);
@@ -163,7 +181,7 @@ test("a key that opens a menu's item starts the typed name again", async (t) => 
   await button(page, "Kill kaas-1").click();
   await settled(page);
   for (const key of ["Enter", "Space"]) {
-    await page.locator(".file-menu").first().press("Enter");
+    await button(page, "Edit pins").press("Enter");
     await page.locator("[role=menuitem]:focus").waitFor();
     for (const next of ["e", key, "r"]) await page.keyboard.press(next);
     assert.match(await page.locator(":focus").textContent(), /^Remove/);

@@ -8,7 +8,7 @@ import { assertTexts, brokerCard, groupChip, inspect } from "./support/panels.mj
 const MOVED = ["billing", "checkout", "fraud-check", "search"];
 const TITLE = "kaas-1 crashed: 4 of 10 groups moved to kaas-2; 24 partitions had no consumer for 3 s";
 
-test("the first screen says what it is in at most 50 controls, a + Pin for each broker and 190 words, none under 13 px", async (t) => {
+test("the first screen says what it is in at most 50 controls and 190 words, none under 13 px", async (t) => {
   const page = await openPage(t, { context: { viewport: { width: 1440, height: 900 } } });
   await assertHeadline(
     page,
@@ -16,9 +16,7 @@ test("the first screen says what it is in at most 50 controls, a + Pin for each 
     /^A coordinator tracks .* simulates kaas, a /,
   );
   const { controls, wordSizes } = await page.evaluate(countVisible);
-  const pins = await page.getByText("+ Pin", { exact: true }).count();
-  assert.equal(pins, 3);
-  assert.ok(controls > 10 && controls - pins <= 50, `${controls} controls`);
+  assert.ok(controls > 10 && controls <= 50, `${controls} controls`);
   assert.ok(wordSizes.length > 30 && wordSizes.length <= 190, `${wordSizes.length} words`);
   assert.deepEqual(
     wordSizes.filter((size) => size < 13),
@@ -33,7 +31,7 @@ test("journey 1: one click kills a broker and shows the failover, and one more s
   assert.deepEqual(await groupsOn(page, "kaas-1"), MOVED);
   await page.evaluate(recordFailover);
   await button(page, "Kill kaas-1").click();
-  await assertHeadline(page, TITLE, /^kaas keeps members only in memory.* initial delay of 3 s/);
+  await assertHeadline(page, TITLE, /^The hash still selects kaas-1.* fallback/);
   const { travelled, labels } = await page.evaluate(() => globalThis.failover);
   assert.deepEqual(travelled, MOVED);
   assert.match(
@@ -41,7 +39,7 @@ test("journey 1: one click kills a broker and shows the failover, and one more s
     /still using the former coordinator.*consumers joining.*Stable, 2 consumers reading$/s,
   );
   for (const group of MOVED) await assertInViewport(groupChip(brokerCard(page, "kaas-2"), group));
-  await assertInViewport(brokerCard(page, "kaas-1").getByText("4 moved to kaas-2"));
+  await assertInViewport(brokerCard(page, "kaas-1").getByText("Its 4 groups moved to kaas-2"));
 
   const inspector = await inspect(page, "search");
   await assertInViewport(inspector.getByRole("heading", { name: "Why kaas-2?" }));
@@ -78,7 +76,7 @@ test("with reduced motion the result appears without travel", async (t) => {
   await button(page, "Kill kaas-1").click();
   await assertHeadline(page, TITLE);
   assert.deepEqual(await page.evaluate(() => globalThis.failover.travelled), []);
-  await button(page, "Explain a move").click();
+  await inspect(page, "search");
   await assertInViewport(page.getByRole("heading", { name: "Why kaas-2?" }));
   await assertAccessible(page);
 });

@@ -12,14 +12,19 @@ test("journey 2: three clicks fail over pasted groups, one shows Apache Kafka an
   await paste(page, "orders\npayments\nbilling\nsearch\nemail\n");
   await button(page, "Add 5 groups").click();
   await button(page, "Kill kaas-1").click();
-  await assertHeadline(page, /^kaas-1 crashed: 2 of 5 groups moved to kaas-2; 12 partitions/, /must rebalance/);
-  assert.deepEqual(await groupsOn(page, "kaas-2"), ["orders", "billing", "search"]);
+  await assertHeadline(
+    page,
+    /^kaas-1 crashed: 2 of 5 groups moved to kaas-2; 12 partitions/,
+    /^The hash still selects kaas-1/,
+  );
+  assert.match(await notes(page), /each moved group rebalances/);
+  assert.deepEqual(await groupsOn(page, "kaas-2"), ["billing", "search", "orders"]);
 
   await showSystem(page, "Apache Kafka");
   await assertHeadline(page, /^broker-1 crashed: \d of 5 groups moved/, /^Kafka replaces a crashed leader only after/);
   assert.match(await notes(page), /\d consumers carried on without a rebalance/);
   await assertInViewport(page.getByText("none", { exact: true }));
-  await assertInViewport(page.getByText("has 50 partitions, whose leaders are the coordinators."));
+  await assertInViewport(page.getByText(/^\|hash\| mod 50 = /));
   await assertAccessible(page);
 
   await showSystem(page, "Both");

@@ -49,10 +49,10 @@ test("journey 4: a group is pinned by menu and in the JSON", async (t) => {
   await assertInViewport(editor.getByText("Apply raised assignmentVersion to 4. Version 4 is in use."));
   await button(editor, "Close").click();
   await assertInViewport(page.getByText("kaas-2 swept orders from memory."));
-  await page.getByRole("button", { name: /^Brokers load v4/ }).click();
+  await page.getByRole("button", { name: /^Brokers load the file/ }).click();
   await assertInViewport(brokerCard(page, "kaas-2").getByText("1 stale group in memory"));
-  await page.getByRole("button", { name: /^Stale groups are swept/ }).click();
-  await assertInViewport(brokerCard(page, "kaas-2").getByText("1 swept from memory"));
+  await page.getByRole("button", { name: /^Brokers sweep/ }).click();
+  await assertInViewport(brokerCard(page, "kaas-2").getByText("Swept 1"));
 });
 
 test("journey 4: a pin that is applied as typed is ignored, and both panels say why", async (t) => {

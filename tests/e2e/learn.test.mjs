@@ -141,3 +141,9 @@ test("the tour shows what the sweep keeps and drops, and ends with a loss of off
   assert.match(await stepTitle(page).innerText(), /^search returns to kaas-1, whose stale cache rewinds its offsets$/);
   await page.locator(".present-room").getByText("292, was 503").first().waitFor();
 });
+
+test("the explanation of a wrong answer stands under that answer", async (t) => {
+  const page = await openPage(t, { path: "/#lesson=move-rewinds-offsets&step=2" });
+  await page.locator(".present-answers button").first().click();
+  await page.locator(".present-answers [aria-pressed=true] + .present-why").waitFor();
+});

@@ -26,7 +26,7 @@ async function positions([group, broker]) {
 test("on a slow machine, a group is never drawn at its destination before it has travelled there", async (t) => {
   const page = await openPage(t, MOVING);
   await button(page, "Kill kaas-1").click();
-  await page.getByRole("button", { name: /^Controller writes/ }).click();
+  await page.getByRole("button", { name: /^The controller writes/ }).click();
   const browser = await page.context().newCDPSession(page);
   await browser.send("Emulation.setCPUThrottlingRate", { rate: 8 });
   const frames = Promise.all(["billing", "search"].map((group) => page.evaluate(positions, [group, "kaas-2"])));
@@ -91,7 +91,7 @@ test("the user can skip to the result, and then play the order of requests that 
   assert.equal(await page.getByRole("timer").innerText(), "00:46.0");
   assert.match(
     await page.locator(".story-risk").innerText(),
-    /^4 groups can have offsets erased on real kaas 0.3.7. They lost none/,
+    /^4 groups can have offsets erased on real kaas 0.3.7. .* They lost none/,
   );
   await button(page, "Show how").click();
   await page
@@ -162,7 +162,7 @@ test("a phone shows which broker has swept how many groups, although it starts b
     await phone.locator(".playing").waitFor();
     await phone.locator(".playing").waitFor({ state: "detached" });
   }
-  const swept = await phone.getByText("4 swept from memory").first().boundingBox();
+  const swept = await phone.getByText("Swept 4").first().boundingBox();
   const controls = await phone.locator(".story-controls").boundingBox();
   assert.ok(swept.y > 0 && swept.y + swept.height <= controls.y, JSON.stringify([swept, controls]));
 });

@@ -11,7 +11,7 @@ test("the groups without a coordinator are on a dead broker or on none, and no c
   await button(page, "roaster-ctl, no coordinator").click();
   await button(page, "Show in Cluster").click();
   await assertInViewport(groupChip(brokerCard(page, "kaas-3"), "roaster-ctl"));
-  await assertInViewport(page.getByRole("img", { name: /^Route of roaster-ctl/ }));
+  await assertInViewport(page.getByRole("img", { name: /^How roaster-ctl finds/ }));
   await assertInViewport(groupChip(brokerCard(page, "No broker"), "till-audit"));
   assert.equal(await brokerCard(page, "No coordinator").count(), 0);
   // The placement chart appears after several actions.

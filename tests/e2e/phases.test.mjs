@@ -21,16 +21,16 @@ test("the phases of a scale-out stay, and each shows its own change", async (t) 
   await settled(page);
   assert.deepEqual(await story(page).locator("button > span").allInnerTexts(), [
     "Add kaas-3",
-    "Controller notices",
-    "Controller writes v2, with 10 new pins",
-    "Brokers load v2: 8 moved",
-    "Stale groups are swept",
-    "Consumers rejoin",
-    "Consumers resume",
+    "The controller notices the change",
+    "The controller writes assignment.json",
+    "Brokers load the file, and 8 groups move",
+    "Brokers sweep their former groups from memory",
+    "Consumers find their coordinator and rejoin",
+    "Consumers resume, after the initial rebalance delay",
   ]);
   const answer = () => page.locator(".story-answer").innerText();
   const settledAnswer = await answer();
-  await selectLine(page, "Controller writes v2");
+  await selectLine(page, "The controller writes");
   await assertInViewport(page.locator(".story-caption", { hasText: "assignment.json v2 lists the brokers" }));
   assert.equal(await answer(), `Result at the end\n\n${settledAnswer}`);
   await groupChip(brokerCard(page, "kaas-0"), "analytics").waitFor();

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { assertHeadline, selectLine, showFigure, showSystem } from "./support/cluster.mjs";
+import { assertHeadline, selectLine, showSystem } from "./support/cluster.mjs";
 import { PHONE, position } from "./support/drawer.mjs";
 import { assertAccessible, assertInViewport, button, openPage, rendered, showView } from "./support/page.mjs";
 import { brokerCard, groupChip, paste, region, settled } from "./support/panels.mjs";
@@ -106,7 +106,6 @@ test("at 1280x720, the chart of a kill is whole and names its costs", async (t) 
   const page = await openPage(t);
   await button(page, "Kill kaas-1").click();
   await settled(page);
-  await showFigure(page, "Over time");
   await assertInViewport(page.locator(".cluster-lanes"));
   await assertInViewport(page.locator(".tick").last());
   for (const text of [/^cannot commit.* 2 s/, /consumer.* 3 s/]) {
@@ -150,7 +149,7 @@ test("in Apache Kafka, a phase has its caption", async (t) => {
   await showSystem(page, "Apache Kafka");
   await button(page, "Kill broker-2").click();
   await settled(page);
-  await selectLine(page, "Leaders change");
+  await selectLine(page, "Leaders of offsets partitions change");
   await assertInViewport(page.locator(".story-caption"));
 });
 

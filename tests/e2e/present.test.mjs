@@ -154,7 +154,7 @@ test("the costs slide takes another figure, and the costs again", async (t) => {
   const costs = page.locator(".present-room").getByRole("img", { name: /^Longest pause of a partition/ });
   await costs.waitFor();
   await field(page, "Figure").selectOption({ label: "Brokers and groups" });
-  await page.locator(".present-room").getByText("Route of").waitFor();
+  await page.locator(".present-room").getByText("finds its coordinator").waitFor();
   assert.equal(await costs.count(), 0);
   await field(page, "Figure").selectOption({ label: "Costs" });
   await costs.waitFor();

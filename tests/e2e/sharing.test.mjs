@@ -85,7 +85,7 @@ test("reports, tables and images show the edit", async (t) => {
   );
   assert.equal((await download(page, "Download moves (CSV)")).text.match(/,kaas-1,kaas-2,/g).length, 4);
   const svg = (await download(page, "Download image (SVG)")).text;
-  assert.deepEqual([svg.match(/class="trail"/g).length, svg.match(/>from kaas-1, by fallback</g).length], [1, 1]);
+  assert.deepEqual([svg.match(/>fallback</g).length, svg.match(/>from kaas-1</g).length], [1, 4]);
   assert.equal((await download(page, "Download image (PNG)")).text.slice(1, 4), "PNG");
 
   await page.getByRole("radio", { name: "Apache Kafka" }).click();

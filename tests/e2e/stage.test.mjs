@@ -16,12 +16,11 @@ async function rowOf(page, group) {
   return Object.fromEntries(names.map((name, index) => [name.trim(), cells[index]]));
 }
 
-test("a card and the table say what decided a move when it happened", async (t) => {
+test("a chip says where a group came from, and the table what decided a move when it happened", async (t) => {
   const page = await openPage(t);
   await button(page, "Kill kaas-1").click();
-  await brokerCard(page, "kaas-2").getByText("from kaas-1, by fallback").waitFor();
   await groupChip(page, "billing")
-    .getByRole("img", { name: /by fallback.*placed by the fallback/ })
+    .getByRole("img", { name: /from kaas-1.*placed by the fallback/ })
     .waitFor();
   await choose(page, "View", "Table");
   const killed = await rowOf(page, "billing");

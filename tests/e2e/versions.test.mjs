@@ -29,7 +29,7 @@ test("a return to a stale broker can rewind offsets, which the page draws and pl
   await crashTwice(page);
   assert.match(
     await page.locator(".story-risk").innerText(),
-    /^4 groups can have offsets rewound on real kaas 0\.3\.68\..*stale cache/,
+    /^4 groups can have offsets rewound on real kaas 0\.3\.68\..*older offsets/,
   );
   await button(page, "Show how").click();
   await assertInViewport(page.getByRole("dialog").getByText(REWIND, { exact: true }));
@@ -43,7 +43,7 @@ test("a card says that its broker still caches the offsets of former groups", as
     await button(brokerCard(page, "kaas-1"), action).click();
     await settled(page);
   }
-  assert.match(await brokerCard(page, "kaas-2").textContent(), /still caches offsets of\s*4\s*former groups/);
+  assert.match(await brokerCard(page, "kaas-2").textContent(), /Swept 4 former groups, but still has their offsets/);
 });
 
 test("another release keeps the position, and a notice says where the two differ", async (t) => {
@@ -71,8 +71,8 @@ test("the risk of a rolling restart is drawn with this cluster's groups and brok
 
 test("one screen says how kaas still loses an offset, and what prevents that", async (t) => {
   const page = await openPage(t, { path: "/#cluster.panel=rules" });
-  await assertInViewport(page.getByRole("heading", { name: /^In kaas 0\.3\.68, a move can lose offsets/ }));
-  await assertInViewport(page.getByText(/^“Read at every request” would keep the stored offsets/));
+  await assertInViewport(page.getByRole("heading", { name: "kaas 0.3.68 has 4 ways to lose offsets" }));
+  await assertInViewport(page.getByText(/^“Read at every request” would keep all stored offsets/));
   await assertInViewport(page.locator(".design-repairs"));
   await assertInViewport(page.locator(".design-figure .picture"));
   await page.getByText(REWIND, { exact: true }).waitFor();

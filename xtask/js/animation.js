@@ -43,9 +43,11 @@ async function record(page) {
   await page.clock.pauseAt(3_600_000);
   await page.evaluate(useSmallFrameIds);
   const frames = [await capture(page, 800), ...(await play(kill, 1600))];
-  frames.push(await press(page.getByRole("button", { name: "Pin a group to kaas-0" })));
+  frames.push(await press(page.getByRole("button", { name: "Edit pins" })));
   await capture(page, FRAME_MS);
-  return [...frames, ...(await play(page.getByRole("menuitem", { name: "billing" }), 2400))];
+  frames.push(await press(page.getByRole("menuitem", { name: "billing" })));
+  await capture(page, FRAME_MS);
+  return [...frames, ...(await play(page.getByRole("menuitem", { name: "Pin it to kaas-0" }), 2400))];
 }
 
 /**

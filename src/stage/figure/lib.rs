@@ -98,9 +98,7 @@ pub enum Subject {
     Legend,
     /// One entry of the legend.
     LegendItem,
-    /// Room for the button that adds a broker.
-    AddBroker,
-    /// Room for the button that removes a broker from the broker set.
+    /// A broker's entry in the broker set, which has the button that removes it.
     SlotAction(usize),
     /// Room for the button that takes a broker out of the alive set, or puts it back.
     AliveAction(usize),

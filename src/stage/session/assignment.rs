@@ -29,6 +29,8 @@ pub struct AssignmentCheck {
     pub ignored: Option<RejectionReason>,
     /// The brokers that pins name although they do not exist, in the order of the text.
     pub unknown_brokers: Vec<UnknownBroker>,
+    /// The entries of `brokers` that do not exist, each with the broker that it most likely stands for.
+    pub unknown_entries: Vec<(Arc<str>, Option<Arc<str>>)>,
     /// The paths of the fields that brokers ignore, each with the name that it most likely stands for.
     pub unknown_fields: Vec<(String, Option<&'static str>)>,
     /// The pinned groups that the cluster does not know, each with the one that it most likely stands for.
@@ -64,8 +66,21 @@ impl Session {
             raised_version: cluster.map_or(version, |cluster| cluster.next_version().max(version)),
             ignored: cluster.and_then(|cluster| cluster.rejection_of(&file)),
             unknown_brokers: unknown_brokers(scene, &file, text),
+            unknown_entries: unknown(
+                file.brokers
+                    .iter()
+                    .map(|row| row.id.as_str())
+                    .filter(|id| scene.broker(id).is_none()),
+                scene.brokers.iter().map(|broker| &*broker.id),
+            ),
             unknown_fields: file.unknown_fields(),
-            unknown_groups: unknown_groups(scene, &file),
+            unknown_groups: unknown(
+                file.consumer_groups
+                    .iter()
+                    .map(|entry| &*entry.group_id)
+                    .filter(|id| scene.group(id).is_none()),
+                scene.groups.iter().map(|group| &*group.id),
+            ),
         })
     }
 
@@ -110,16 +125,13 @@ fn unknown_brokers(scene: &Scene, file: &Assignment, text: &str) -> Vec<UnknownB
     unknown
 }
 
-fn unknown_groups(scene: &Scene, file: &Assignment) -> Vec<(Arc<str>, Option<Arc<str>>)> {
-    let pinned = file.consumer_groups.iter().map(|entry| &entry.group_id);
-    let unknown = pinned.filter(|id| scene.group(id).is_none()).enumerate();
-    let known = || scene.groups.iter().map(|group| &*group.id);
-    unknown
-        .map(|(index, id)| {
-            (
-                id.clone(),
-                (index < SUGGESTIONS_MAX).then(|| likely(id, known())).flatten().map(Arc::from),
-            )
-        })
-        .collect()
+/// Gives the first few ids the known one that each most likely stands for.
+fn unknown<'a>(
+    ids: impl Iterator<Item = &'a str>,
+    known: impl Iterator<Item = &'a str> + Clone,
+) -> Vec<(Arc<str>, Option<Arc<str>>)> {
+    let suggestion = |index, id: &str| {
+        (index < SUGGESTIONS_MAX).then(|| likely(id, known.clone())).flatten().map(Arc::from)
+    };
+    ids.enumerate().map(|(index, id)| (id.into(), suggestion(index, id))).collect()
 }

@@ -103,8 +103,8 @@ pub use outcome::{ConsumerCounts, Outcome, Reason};
 pub use phase::PhaseName;
 pub use phase::{Phase, PhaseKind, Trigger};
 pub use placement::{
-    Decider, GroupHistory, GroupLanes, InterruptedTime, Interruption, LaneChange, Outage, Pause,
-    Placement, PlacementState,
+    Decider, GroupHistory, InterruptedTime, Interruption, LaneChange, Outage, Pause, Placement,
+    PlacementState,
 };
 pub use prelude::{InitialState, Prelude};
 pub use record::Record;

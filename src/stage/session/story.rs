@@ -38,7 +38,7 @@ pub struct StoryLine {
     pub is_phase: bool,
     /// Whether selecting it lists what belongs to it.
     pub opens: bool,
-    /// What happens in it, and why. A phase has none while an edit plays.
+    /// What happens in it, and why. A phase has none at rest, or while an edit plays.
     pub caption: Option<Message>,
 }
 
@@ -126,14 +126,16 @@ impl Session {
 
     fn phase_line(&self, phase: &Phase, depth: u8) -> Option<StoryLine> {
         Some(StoryLine {
-            title: self.phase_title(phase)?,
+            title: self.phase_sentence(phase)?,
             system: phase.flavor.filter(|_| self.runs().len() > 1),
             start: phase.position,
             target: phase.position,
             depth,
             is_phase: true,
             opens: false,
-            caption: self.phase_text(phase).filter(|_| !self.is_playing_edit()),
+            caption: self
+                .phase_text(phase)
+                .filter(|_| !self.is_playing_edit() && self.is_within_phases()),
         })
     }
 

@@ -30,7 +30,7 @@ const BOTTOM_MARGIN: i32 = 8;
 const LINE_TEXT_Y: i32 = 9;
 const PANEL_TITLE_MARGIN: i32 = 5;
 const NAME_GAP: i32 = 8;
-const VALUE_LINES_MAX: usize = 4;
+const VALUE_LINES_MAX: usize = 6;
 const BAND_INSET: i32 = 8;
 /// The distance from the top of a row's name or value to the middle of its first line.
 const ROW_TEXT_Y: i32 = 10;

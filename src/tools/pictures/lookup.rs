@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use orrery_analysis::tables::Explanation;
 use orrery_figure::cluster::{ClusterOptions, ClusterState};
-use orrery_figure::draw::{Area, Colour, Shape};
+use orrery_figure::draw::{Area, Shape};
 use orrery_figure::route::Route;
 use orrery_figure::{Figure, Options, changed_rules, cluster, image_with_lead, route};
 use orrery_input::volume::Volume;
@@ -69,7 +69,7 @@ pub fn of_kafka_lookup(explanation: &Explanation, options: &Options) -> String {
         &explanation.group_id,
         (explanation.partition, explanation.partitions),
         leader,
-        (detail, Colour::DIM),
+        detail,
     );
     let frame = options.frame(0);
     let heading =
@@ -80,7 +80,7 @@ pub fn of_kafka_lookup(explanation: &Explanation, options: &Options) -> String {
         route.figure(frame, Area::new(0, 0, frame.width, boxes.bottom() + ROUTE_MARGIN));
     figure.add(Shape::panel(figure.area));
     route.draw_heading(frame, heading, ROUTE_FONT_SIZE, &mut figure);
-    route.draw_boxes(frame, boxes, false, &mut figure);
+    route.draw_boxes(frame, boxes, None, &mut figure);
     let findings: Vec<_> =
         explanation.findings.iter().map(|finding| finding.message.clone()).collect();
     image(&explanation.headline, &findings, &figure, &explanation.unchecked, options)

@@ -53,6 +53,9 @@ export async function answerLines(page, scope) {
     return [
       headline.map((part) => part.ariaLabel ?? part.textContent).join(". "),
       ...parts.flatMap((part) => {
+        // The story has the second half of a move's reason among its notes.
+        if (part.matches(".answer-reason"))
+          return [part, ...all(".reason-rest")].map((half) => half.textContent).join(" ");
         if (part.matches("tr")) return [...part.cells].map((cell) => cell.textContent).join(" ");
         return part.matches(".answer-steps > li") ? step(part) : part.textContent;
       }),

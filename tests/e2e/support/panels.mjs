@@ -47,7 +47,7 @@ export async function assertReading(consumers, shares) {
 
 /** Opens the editor of assignment.json and returns its panel once the text has the focus. */
 export async function openAssignment(page) {
-  await button(page, "Edit as text").click();
+  await button(page, "Edit assignment.json").click();
   await page.locator(".cm-content:focus").waitFor();
   return region(page, "assignment.json");
 }

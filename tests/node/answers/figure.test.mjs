@@ -17,8 +17,12 @@ test("each command prints the figure that the library draws", async () => {
   const files = await readVolume(VOLUME);
   const tables = readFileSync(TABLES, "utf8");
   const cases = [
-    [["explain", "search", VOLUME], { kind: "explain", group: "search", files }, /Slot \d is kaas-\d+: ids/],
-    [["explain", "search", TABLES], { kind: "explain", group: "search", files: tables }, /Leader of partition 6/],
+    [["explain", "search", VOLUME], { kind: "explain", group: "search", files }, /slot 3 \(ids are sorted/],
+    [
+      ["explain", "search", TABLES],
+      { kind: "explain", group: "search", files: tables },
+      /Partition 6 .*broker-2 leads it/s,
+    ],
     [
       ["explain", "search", "--flavor=kafka"],
       { kind: "explain", group: "search", files: null, options: { flavor: "kafka" } },

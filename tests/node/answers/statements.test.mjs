@@ -181,9 +181,9 @@ test("consumers reconnect only if their offsets partition gets a leader", () => 
     scenario.steps.push(...brokers.map((broker) => ({ at: 20_000, cluster: "kill", broker })));
     return run(0, "run", saved("lone-copy.json", JSON.stringify(scenario))).stdout;
   };
-  assert.match(told(3), /The consumers find their new coordinator/);
+  assert.match(told(3), /Consumers find their new coordinator/);
   for (const text of [told(2, "b1"), told(3, "b1", "b2")])
-    assert.doesNotMatch(text, /The consumers find their new coordinator/);
+    assert.doesNotMatch(text, /Consumers find their new coordinator/);
   assert.match(told(2, "b1"), /no running replica/);
 });
 

@@ -185,7 +185,7 @@ test("run tells what one scenario has cost, and its phases", () => {
       "Records processed twice 10",
       "",
       "00:22.0 Consumer c-1 crashes.",
-      "01:06.0 The session timeout expires. A rebalance begins. A heartbeat tells the other members to rejoin. All members have joined. The group is stable again.",
+      "01:06.0 The session timeout expires. A rebalance begins (PreparingRebalance). A heartbeat tells the other members to rejoin. All members have joined (CompletingRebalance). The rebalance is complete (Stable).",
       "1 scenario, 0 failed",
     ],
   });

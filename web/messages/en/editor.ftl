@@ -85,6 +85,10 @@ editor-unknown-group = { $others ->
         [0] There is no group { $name }, so its pin moves nothing.
        *[other] { $name } and { $others } more are not groups, so their pins move nothing.
     }
+editor-unknown-entry = { $others ->
+        [0] { $name } is in brokers, but is not a broker of this cluster.
+       *[other] { $name } and { $others } more are in brokers, but are not brokers of this cluster.
+    }
 editor-unknown-field = Brokers ignore { $others ->
         [0] the field { $name }
        *[other] the field { $name } and { $others } more

@@ -71,6 +71,10 @@ editor-unknown-group = { $others ->
         [0] 没有 { $name } 这个组，因此它的固定不会迁移任何组。
        *[other] { $name } 和另外 { $others } 个组不存在，因此它们的固定不会迁移任何组。
     }
+editor-unknown-entry = { $others ->
+        [0] { $name }{" "}
+       *[other] { $name } 及另外 { $others } 项
+    }列在 brokers 中，但不是此集群的 broker。
 editor-unknown-field = Broker 会忽略{ $others ->
         [0] 字段 { $name }
        *[other] 字段 { $name } 和另外 { $others } 个字段

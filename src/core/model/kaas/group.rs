@@ -28,7 +28,7 @@ pub enum State {
 
 impl State {
     /// Every change of state, as the old and the new one. Unlike Apache Kafka, kaas needs no rebalance to become Empty.
-    pub const MOVES: [(Self, Self); 9] = [
+    pub(super) const MOVES: [(Self, Self); 9] = [
         // A member joins.
         (Self::Empty, Self::PreparingRebalance),
         // All members have joined, or the time for that has run out.

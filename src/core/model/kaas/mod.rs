@@ -39,3 +39,5 @@ pub mod versions;
 
 /// The product's name, which is the same in every language.
 pub const NAME: &str = "kaas";
+/// How long the first rebalance of a group waits for further members.
+pub const INITIAL_DELAY_MS: u32 = 3000;

@@ -56,7 +56,7 @@ fn brackets(track: &Track) -> Vec<Bracket> {
         gap: Some(gap.consumption),
     };
     let of_wait = |wait: &TimerWait| {
-        let time = wait.start.max(track.ownership.start)..wait.end;
+        let time = wait.start.max(track.start)..wait.end;
         let mut enclosing = gaps.iter().filter(|gap| {
             (gap.start..gap.start + START_TOLERANCE_MS).contains(&time.start) && time.end <= gap.end
         });

@@ -1,6 +1,7 @@
 //! The ownership chart: who consumed each partition when, and the lag. Several runs share its scales.
 
 use orrery_measure::answer::Metric;
+use orrery_model::base::collect::Collect;
 use orrery_model::base::sort::Sort;
 mod actions;
 mod brackets;
@@ -31,6 +32,8 @@ const HEADING_HEIGHT: i32 = 30;
 const BRACKET_HEIGHT: i32 = 23;
 const LAG_HEIGHT_MIN: i32 = 32;
 const LAG_HEIGHT_MAX: i32 = 80;
+/// The most time that is shown before the first action.
+const LEAD_MS_MAX: Millis = 8_000;
 const EXACT_LAG_ROWS_MAX: usize = 48;
 const NARROW_NOTES_HEIGHT: i32 = 100;
 const NOTES_HEIGHT: i32 = 44;
@@ -62,6 +65,10 @@ const LAG_VALUE_MARGINS_WIDTH: i32 = 12;
 pub struct Track {
     title: String,
     ownership: Arc<Ownership>,
+    /// Where the chart begins.
+    start: Millis,
+    /// The only action, from which the axis counts.
+    origin: Option<(Millis, Message)>,
     /// The intervals of each row of `ownership`.
     intervals: Arc<[Vec<Interval>]>,
     lag: Lag,
@@ -104,6 +111,8 @@ impl Track {
             measures: summary::measures(&ownership, &lag),
             intervals: ownership.rows.iter().map(|row| ownership.intervals(row)).collect(),
             title,
+            start: ownership.start,
+            origin: None,
             ownership,
             lag,
             warning: None,
@@ -122,6 +131,26 @@ impl Track {
     #[must_use]
     pub fn within(self, stretch: Option<Range<Millis>>) -> Self {
         Self { stretch, ..self }
+    }
+
+    /// Leaves out the start-up of the group. The argument is [`orrery_session::Session::first_action`].
+    #[must_use]
+    pub fn since(mut self, first_action: Option<(Millis, Option<Message>)>) -> Self {
+        let (begin, end) = (self.ownership.start, self.ownership.end);
+        let Some((at, name)) = first_action.filter(|(at, _)| (begin + 1..end).contains(at)) else {
+            return self;
+        };
+        let start = timeline::lead_in(at..end).max(begin).max(at.saturating_sub(LEAD_MS_MAX));
+        let clipped = |row: &Vec<Interval>| {
+            let later = row.iter().filter(|interval| interval.end > start);
+            Vec::from_iter(
+                later.map(|interval| Interval { start: interval.start.max(start), ..*interval }),
+            )
+        };
+        self.intervals = self.intervals.iter().map(clipped).collect();
+        let earlier = self.lag.samples.partition_point(|(time, _)| *time <= start);
+        self.lag.samples.drain(..earlier.saturating_sub(1));
+        Self { start, origin: name.map(|name| (at, name)), ..self }
     }
 
     pub fn titled(self, title: String) -> Self {
@@ -165,9 +194,11 @@ impl Track {
             one.1.unprocessed.max(next.1.unprocessed) > most / NEGLIGIBLE_LAG_DIVISOR
         });
         intervals
-            .chain(revoked.chain(states::instants(&self.ownership)).map(|at| at..at))
+            .chain(revoked.chain(states::instants(self)).map(|at| at..at))
             .chain(behind.map(|(one, next)| one.0..next.0))
             .filter(|_| !self.is_abridged)
+            .filter(|time| self.start <= time.end)
+            .chain(self.origin.iter().map(|(at, _)| *at..*at))
             .chain(self.kept.clone())
     }
 }
@@ -225,13 +256,13 @@ impl Chart {
         }
         let histories = || tracks.iter().map(|track| &track.ownership);
         let mut scale = TimeScale::new(
-            histories().map(|history| history.start).min().unwrap_or_default()
+            tracks.iter().map(|track| track.start).min().unwrap_or_default()
                 ..histories().map(|history| history.end).max().unwrap_or_default(),
             (rows::label_width(frame, tracks), frame.width - PADDING),
             tracks.iter().flat_map(Track::busy).collect(),
         );
         scale.compresses = tracks.iter().any(|track| track.is_abridged);
-        scale.marks = histories().flat_map(|one| states::instants(one)).collect();
+        scale.marks = tracks.iter().flat_map(states::instants).collect();
         let whole = Area::new(0, 0, frame.width, frame.height);
         let count = px(tracks.len()).max(1);
         let has_actions = tracks.iter().any(|track| !track.actions.is_empty());
@@ -265,7 +296,7 @@ impl Chart {
             let of_rows = rows.fit(partitions, plot_height - bracket - lag);
             let (mut entries, needed) = rows.key(tracks);
             if of_states > 0 {
-                entries.splice(needed..needed, states::key(frame, histories().map(|one| &**one)));
+                entries.splice(needed..needed, states::key(frame, tracks));
             }
             let needed = warnings.iter().chain(entries.iter().take(needed));
             let key = key::below(
@@ -295,7 +326,7 @@ impl Chart {
                 brackets::draw(frame, track, &scale, area.y, &mut part);
             }
             if of_states > 0 {
-                states::draw(frame, &track.ownership, &scale, area.y + of_rows, &mut part);
+                states::draw(frame, track, &scale, area.y + of_rows, &mut part);
             }
             let lag_top = area.y + of_rows + of_states + LAG_GAP;
             let lag = Area::new(area.x, lag_top, area.width, of_lag - LAG_GAP);
@@ -315,7 +346,15 @@ impl Chart {
             plots.push((area, of_lag, track.clone()));
             top = area.bottom() + marks;
         }
-        scale.draw(frame, top, &mut figure);
+        match tracks.first().and_then(|track| track.origin.as_ref()).filter(|_| !has_actions) {
+            Some((at, name)) => {
+                let gaps = tracks.iter().flat_map(Track::gaps).flat_map(|gap| [gap.start, gap.end]);
+                let instants = gaps.chain(scale.marks.iter().copied()).into_set();
+                // The last instant comes first, so that it has room.
+                scale.draw_since(frame, top, (*at, name), instants.into_iter().rev(), &mut figure);
+            }
+            None => scale.draw(frame, top, &mut figure),
+        }
         if !key.parts.is_empty() {
             figure.parts.push(key);
         }
@@ -340,7 +379,7 @@ impl Chart {
             self.scale.draw_playhead(now, *plot, &self.labels, &mut figure);
             if self.has_states {
                 let top = plot.bottom() - lag_height - states::HEIGHT;
-                states::open(&track.ownership, &self.scale, top, now, &mut figure);
+                states::open(track, &self.scale, top, now, &mut figure);
             }
             if let Some(lag) = track.lag_at(now) {
                 let text = Text::new(grouped(lag)).bold().right();

@@ -142,7 +142,7 @@ impl<'s> Rows<'s> {
         let matters = self.tracks.len() > 1 || self.longest_ms < LONG_GAP_MS;
         track.ownership.revocations(row).filter(move |at| {
             let next = intervals.get(intervals.partition_point(|interval| interval.end <= *at));
-            matters && next.or(intervals.last()).and_then(owner).is_some()
+            matters && track.start <= *at && next.or(intervals.last()).and_then(owner).is_some()
         })
     }
 

@@ -1,9 +1,9 @@
 //! The row of the group's state. A rebalance that takes no time is a mark, which opens at the playhead.
 
-use orrery_measure::ownership::Ownership;
 use orrery_model::base::time::Millis;
 use orrery_model::protocol::group::GroupState::{self, Dead, Empty, Stable};
 
+use super::Track;
 use crate::draw::{Area, CHIP_RADIUS, Colour, LABEL_GAP, PADDING, Shape, Text};
 use crate::timeline::key::Entry;
 use crate::timeline::{MARK_RADIUS, TimeScale};
@@ -20,7 +20,8 @@ const fn is_rebalancing(state: Option<GroupState>) -> bool {
 }
 
 /// The times of the rebalances that begin and end within one instant.
-pub(super) fn instants(history: &Ownership) -> impl Iterator<Item = Millis> {
+pub(super) fn instants(track: &Track) -> impl Iterator<Item = Millis> {
+    let history = &track.ownership;
     let runs = || {
         history
             .states
@@ -29,45 +30,37 @@ pub(super) fn instants(history: &Ownership) -> impl Iterator<Item = Millis> {
     };
     let rebalances = runs().zip(runs().skip(1)).filter(|(first, _)| is_rebalancing(first.1));
     rebalances.filter_map(|((start, _), (end, _))| {
-        (start == end && history.start <= *start).then_some(*start)
+        (start == end && track.start <= *start).then_some(*start)
     })
 }
 
-pub(super) fn key<'h>(
-    frame: Frame,
-    mut histories: impl Iterator<Item = &'h Ownership> + Clone,
-) -> Vec<Entry> {
+pub(super) fn key(frame: Frame, tracks: &[Track]) -> Vec<Entry> {
     let text = |key| Text::new(frame.say(key));
     let mut entries = Vec::new();
-    if histories.clone().any(|one| instants(one).next().is_some()) {
+    if tracks.iter().any(|one| instants(one).next().is_some()) {
         let mark = |centre| Shape::icon(centre, DIAMOND).fill(Colour::ACCENT);
         entries.push(Entry::new(text(keys::FIGURE_INSTANT_REBALANCE), mark));
     }
-    if histories.any(|one| periods(one).any(|(.., state)| is_rebalancing(Some(state)))) {
+    if tracks.iter().any(|one| periods(one).any(|(.., state)| is_rebalancing(Some(state)))) {
         entries
             .push(Entry::swatch(text(keys::FIGURE_REBALANCE), |shape| shape.fill(Colour::ACCENT)));
     }
     entries
 }
 
-fn periods(history: &Ownership) -> impl Iterator<Item = (Millis, Millis, GroupState)> {
+fn periods(track: &Track) -> impl Iterator<Item = (Millis, Millis, GroupState)> {
+    let history = &track.ownership;
     let ends = history.states.iter().skip(1).map(|(at, _)| *at);
     let all = history.states.iter().zip(ends.chain([history.end]));
     all.filter_map(|((at, state), end)| {
-        (history.start.max(*at) < end).then_some((*at, end, (*state)?))
+        (track.start.max(*at) < end).then_some((*at, end, (*state)?))
     })
 }
 
-pub(super) fn draw(
-    frame: Frame,
-    history: &Ownership,
-    scale: &TimeScale,
-    top: i32,
-    part: &mut Figure,
-) {
+pub(super) fn draw(frame: Frame, track: &Track, scale: &TimeScale, top: i32, part: &mut Figure) {
     let y = top + HEIGHT / 2;
     part.add(Text::new(frame.say(keys::FIGURE_STATE_ROW)).dim().at(PADDING, y));
-    for (start, end, state) in periods(history) {
+    for (start, end, state) in periods(track) {
         let (left, right) = scale.edges(&(start..end));
         let (fill, ink) = match is_rebalancing(Some(state)) {
             true => (Colour::ACCENT, Colour::ON_ACCENT),
@@ -81,23 +74,17 @@ pub(super) fn draw(
             part.add(name.at(x, y));
         }
     }
-    for at in instants(history) {
+    for at in instants(track) {
         part.add(Shape::icon((scale.x(at), y), DIAMOND).fill(Colour::ACCENT).class("rebalance"));
     }
 }
 
 /// Names the states of the mark at this time, on the side that has more room.
-pub(super) fn open(
-    history: &Ownership,
-    scale: &TimeScale,
-    top: i32,
-    now: Millis,
-    part: &mut Figure,
-) {
-    if instants(history).all(|at| at != now) {
+pub(super) fn open(track: &Track, scale: &TimeScale, top: i32, now: Millis, part: &mut Figure) {
+    if instants(track).all(|at| at != now) {
         return;
     }
-    let states = history.states.iter().filter(|(at, _)| *at == now);
+    let states = track.ownership.states.iter().filter(|(at, _)| *at == now);
     let names = Vec::from_iter(states.filter_map(|(_, state)| state.map(GroupState::as_str)));
     let text = Text::new(names.join(" → ")).wrap(scale.right - LABEL_GAP, 1);
     let (x, width) = (scale.x(now), text.width() + LABEL_GAP);

@@ -1,18 +1,17 @@
-//! A broker's card: its groups by name or as cells, and notes at its foot.
+//! A broker's card: its groups by name or as cells, and a line at its foot.
 
 use std::collections::BTreeSet;
 
-use orrery_model::base::cast::{u64_of, usize_of};
-use orrery_model::base::messages::{Key, Message};
+use orrery_model::base::cast::u64_of;
 use orrery_model::kaas::assignment::Health;
 use orrery_session::{PhaseKind, SceneBroker};
 
 use super::layout::{Form, Layout};
-use super::sections::{self, Section, Spacing};
+use super::rows::{self, Row, Spacing};
 use super::symbol::Symbol;
-use super::{Context, Density, cells, exchange};
-use crate::draw::{Area, Colour, Shape, Text, scaled};
-use crate::{Figure, keys};
+use super::{Context, Density, cells, foot};
+use crate::Figure;
+use crate::draw::{Area, LINE_HEIGHT, Text, scaled};
 
 const INSET: i32 = 8;
 /// A note is left out if it would leave the groups less than this height.
@@ -22,10 +21,10 @@ const CELLS_HEIGHT_MAX: i32 = 400;
 const NAMES_HEIGHT_MAX: i32 = 160;
 /// In a card narrower than this, cells take priority over names.
 const NAMES_WIDTH_MIN: i32 = 130;
-const BOTTOM_INSET: i32 = 6;
-const NOTE_LINES_MAX: usize = 5;
-/// The distance from the line above the notes to the middle of the first.
-const NOTES_DROP: i32 = 9;
+const BOTTOM_INSET: i32 = 4;
+/// The notes are indented like the names above them, and have this room below.
+const NOTES_INSET: i32 = 5;
+const NOTES_MARGIN: i32 = 4;
 
 pub(super) struct Card<'a> {
     /// `None` for the groups that are on no broker's card.
@@ -34,7 +33,9 @@ pub(super) struct Card<'a> {
     pub(super) groups: &'a [usize],
     /// The groups of which it holds a stale copy.
     pub(super) stale: Vec<usize>,
-    sections: Vec<Section<'a>>,
+    /// The groups that it has dropped from memory.
+    pub(super) swept: Vec<usize>,
+    pub(super) rows: Vec<Row>,
 }
 
 impl<'a> Card<'a> {
@@ -50,9 +51,10 @@ impl<'a> Card<'a> {
                 is_removed: broker.is_some() && index >= scene.brokers.len(),
                 groups: broker.map_or(&scene.unplaced, |broker| &broker.groups),
                 stale: [stale, &unswept].concat(),
-                sections: Vec::new(),
+                swept,
+                rows: Vec::new(),
             };
-            card.sections = sections::of(context, &card, &swept);
+            card.rows = rows::of(context, &card);
             card
         };
         let unplaced = (!scene.unplaced.is_empty()).then_some(None);
@@ -72,17 +74,15 @@ impl<'a> Card<'a> {
     /// The height that the card needs to show everything.
     pub(super) fn height(&self, context: &Context<'_>, form: Form) -> i32 {
         let width = form.width - 2 * INSET;
-        let names =
-            sections::height(&self.sections, Spacing::roomy(context, form.size, width), width, 0);
+        let names = Spacing::roomy(context, form.size, width).height(self.rows.len());
         let body = if context.has_names() {
             names
         } else {
             let cells = self.cells_height(width, sides(context).first().copied());
             names.min(NAMES_HEIGHT_MAX) + cells.min(CELLS_HEIGHT_MAX)
         };
-        let notes = self.notes(context, form).into_iter();
-        let notes = notes.chain(self.cache_note(context, form));
-        let notes: i32 = notes.map(|note| note.height()).sum();
+        let notes: i32 =
+            self.notes(context, form).iter().map(|note| note.height() + NOTES_MARGIN).sum();
         form.header.height + body.max(BODY_HEIGHT_MIN) + notes + BOTTOM_INSET
     }
 
@@ -96,114 +96,26 @@ impl<'a> Card<'a> {
         let mut height = area.height - form.header.height - BOTTOM_INSET;
         let mut notes = self.notes(context, form);
         // While groups leave a broker's memory, their rows matter more than any note.
-        let names =
-            || sections::height(&self.sections, Spacing::tight(), area.width - 2 * INSET, 0);
         let least = match context.state.phase() {
-            Some(PhaseKind::Load | PhaseKind::Sweep) if context.has_names() => names(),
+            Some(PhaseKind::Load | PhaseKind::Sweep) if context.has_names() => {
+                Spacing::TIGHT.height(self.rows.len())
+            }
             _ => 0,
         };
         let least = if least <= height { least.max(BODY_HEIGHT_MIN) } else { BODY_HEIGHT_MIN };
         notes.retain(|note| {
-            let fits = height - note.height() >= least;
+            let fits = height - note.height() - NOTES_MARGIN >= least;
             if fits {
-                height -= note.height();
+                height -= note.height() + NOTES_MARGIN;
             }
             fits
         });
-        // It never takes the place of a group's name.
-        if let Some(note) = self.cache_note(context, form)
-            && height - note.height() >= names().max(BODY_HEIGHT_MIN)
-        {
-            height -= note.height();
-            notes.push(note);
-        }
         let (x, y) = (area.x + INSET, area.y + form.header.height);
         (Area::new(x, y, area.width - 2 * INSET, height), notes)
     }
 
     fn notes(&self, context: &Context<'_>, form: Form) -> Vec<Text> {
-        let mut notes = form.header.texts(context, self, form.width).2;
-        notes.extend(self.filtered_out(context));
-        if let Some(broker) = self.broker
-            && !self.is_removed
-        {
-            let has_prose = !context.is_crowded;
-            notes.retain(|note| has_prose || note.width() <= form.width - 2 * INSET);
-            let is_there = |slot: &u32| {
-                context
-                    .scene
-                    .brokers
-                    .get(usize_of(*slot))
-                    .is_some_and(|there| there.id == broker.id)
-            };
-            if has_prose
-                && broker.fallback.is_some()
-                && let Some(slot) = broker.slot
-                && !is_there(&slot)
-            {
-                let note = Message::new(keys::FIGURE_SORTED_SLOT).with("slot", slot);
-                notes.push(Text::new(context.frame.say(note)).dim());
-            }
-            notes.extend(self.memory_notes(context, broker));
-            if has_prose && !form.has_lane && !context.state.is_brief() {
-                notes.extend(exchange::of(context, broker).map(|exchange| exchange.text(context)));
-            }
-        }
-        let wrapped = |note: Text| note.wrap(form.width - 2 * INSET - 2, NOTE_LINES_MAX);
-        notes.into_iter().map(wrapped).collect()
-    }
-
-    /// How many of its groups the filter hides. Otherwise the broker would seem not to have them.
-    fn filtered_out(&self, context: &Context<'_>) -> Option<Text> {
-        let hidden = (self.groups.iter()).filter(|index| !context.is_shown(**index));
-        let count = u64_of(hidden.count());
-        let note = Message::new(keys::FIGURE_FILTERED_OUT).with("count", count);
-        (count > 0).then(|| Text::new(context.frame.say(note)).dim())
-    }
-
-    /// What a running kaas broker has loaded: on request, or if that is not the file's version.
-    fn memory_notes(&self, context: &Context<'_>, broker: &SceneBroker) -> Vec<Text> {
-        let running = context.state.system().and_then(|system| system.kaas().ok());
-        let Some(cluster) = running.filter(|_| broker.health != Health::Dead) else {
-            return Vec::new();
-        };
-        let text = |message: Message| Text::new(context.frame.say(message)).dim();
-        let versioned =
-            |key: Key, version: i64| Message::new(key).with("version", version.to_string());
-        let memory = context.options.memory;
-        let is_current = broker.version == context.scene.file_version;
-        let placements = memory.then(|| {
-            let resident = cluster.resident(&broker.id).len() + self.stale.len();
-            Message::new(keys::FIGURE_PLACEMENTS)
-                .with("count", u64_of(broker.pinned))
-                .with("hashed", u64_of(broker.groups.len() - broker.pinned))
-                .with("resident", u64_of(resident - broker.stale.len()))
-        });
-        let version = match broker.version {
-            Some(version) if is_current => {
-                memory.then(|| text(versioned(keys::FIGURE_LOADED, version)))
-            }
-            _ if context.is_crowded && !memory => None,
-            Some(_) if context.state.phase() == Some(PhaseKind::Write) => None,
-            Some(version) => {
-                Some(text(versioned(keys::FIGURE_BEHIND, version)).colour(Colour::PIN))
-            }
-            None => Some(text(keys::FIGURE_NO_ASSIGNMENT.into()).colour(Colour::PIN)),
-        };
-        placements.map(text).into_iter().chain(version).collect()
-    }
-
-    /// The number of its stale caches, where those decide whether a move is safe.
-    fn cache_note(&self, context: &Context<'_>, form: Form) -> Option<Text> {
-        let cluster = context.state.system()?.kaas().ok()?;
-        let is_wanted = context.options.memory || !context.is_crowded;
-        let broker = (self.broker).filter(|_| is_wanted && cluster.design().depends_on_cache())?;
-        let count = u64_of(cluster.stale_caches(&broker.id).len());
-        let note = Message::new(keys::FIGURE_STALE_CACHES).with("count", count);
-        (count > 0).then(|| {
-            let text = Text::new(context.frame.say(note)).colour(Colour::WARNING);
-            text.wrap(form.width - 2 * INSET - 2, NOTE_LINES_MAX)
-        })
+        foot::notes(context, self, form, form.width - 2 * INSET - NOTES_INSET)
     }
 }
 
@@ -246,15 +158,13 @@ pub(super) fn draw(
         })
     });
     let height = layout.cards.first().map_or(0, |(_, area)| area.height);
-    let room = Area::new(0, 0, form.width - 2 * INSET, height - form.header.height);
-    let names = bodies().flat_map(|(card, _)| &card.sections);
-    let longest = names.map(|section| section.longest_name(context)).max();
+    let room = Area::new(0, 0, form.width - 2 * INSET, height - form.header.height - BOTTOM_INSET);
+    let all = Vec::from_iter(bodies().flat_map(|(card, _)| card.rows.iter().copied()));
     let spacing =
-        Spacing::choose(context, form.size, room, longest.unwrap_or_default(), &|spacing| {
-            let height =
-                |card: &Card<'_>, width| sections::height(&card.sections, spacing, width, 0);
-            bodies().all(|(card, body)| height(card, body.width) <= body.height)
+        Spacing::choose(context, form.size, room, rows::longest_name(context, &all), &|spacing| {
+            bodies().all(|(card, body)| spacing.height(card.rows.len()) <= body.height)
         });
+    let style = (spacing, spacing.lettering(context, &all, room.width));
     let draw =
         |(card, index, area, (body, notes)): &(&Card<'_>, usize, Area, (Area, Vec<Text>))| {
             let mut figure = form.header.draw(context, card, *index, *area);
@@ -262,8 +172,7 @@ pub(super) fn draw(
             if !context.has_names() {
                 names.height -= card.cells_height(body.width, side).min(body.height);
             }
-            let mut y =
-                sections::draw(context, &card.sections, spacing, names, &mut figure, symbols);
+            let mut y = rows::draw(context, card, style, names, &mut figure, symbols);
             let blocks = [(card.groups, false), (card.stale.as_slice(), true)];
             for (groups, is_stale) in blocks.into_iter().filter(|_| !context.has_names()) {
                 // Stale copies keep their share of a card that is too small for all.
@@ -282,16 +191,10 @@ pub(super) fn draw(
                 y = part.as_ref().map_or(y, |part| part.area.bottom());
                 figure.parts.extend(part);
             }
-            y = body.bottom() + NOTES_DROP;
-            if !notes.is_empty() {
-                figure.add(
-                    Shape::rect(Area::new(body.x, body.bottom(), body.width, 1), 0)
-                        .fill(Colour::LINE),
-                );
-            }
+            y = body.bottom() + LINE_HEIGHT / 2;
             for note in notes {
-                figure.add(note.clone().at(body.x + 2, y));
-                y += note.height();
+                figure.add(note.clone().at(body.x + NOTES_INSET, y).class("foot"));
+                y += note.height() + NOTES_MARGIN;
             }
             figure
         };

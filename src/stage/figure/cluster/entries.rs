@@ -1,6 +1,5 @@
-//! The entries of the three rows, one above each card. In the page, each entry of `assignment.json` is a control.
+//! The entries of the broker set and the alive set, one above each card. In the page, each is a control.
 
-use orrery_measure::answer::value;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::assignment::Health;
@@ -9,23 +8,19 @@ use orrery_model::sim::System;
 use orrery_session::SceneBroker;
 
 use super::layout::Layout;
-use super::{Context, FileControl, Input};
-use crate::draw::{Area, CHIP_RADIUS, Colour, Point, Shape, TARGET_SIZE, TEXT_SIZE, Text};
+use super::{Context, Input};
+use crate::draw::{Area, Colour, Point, Shape, TARGET_SIZE, TEXT_SIZE, Text};
 use crate::route::{Route, naming};
 use crate::{Figure, Subject, keys};
 
 const HEIGHT: i32 = 30;
 /// An entry is at most this many times as wide as its text size.
 const WIDTH_EM_MAX: i32 = 11;
-/// How far an entry stands below the top of its row.
-const DROP: i32 = 6;
 /// The room on each side of an entry, for the arrows that pass it.
 pub(super) const PASSAGE: i32 = 8;
 const INSET: i32 = 6;
-const ADD_PIN_WIDTH: i32 = 50;
 const SWITCH_SIZE: (i32, i32) = (24, 14);
 const KNOB_RADIUS: i32 = 5;
-const CROSS: &str = "M-4 -4l8 8M4 -4l-8 8";
 
 /// What a row says about one broker.
 struct Entry {
@@ -45,80 +40,7 @@ impl Entry {
 /// The place of a row's entry above a card.
 pub(super) fn place(layout: &Layout, row: Area, card: Area) -> Area {
     let width = (card.width - 2 * PASSAGE).min(WIDTH_EM_MAX * layout.form.size);
-    Area::new(card.centre_x() - width / 2, row.y + DROP, width, HEIGHT)
-}
-
-/// Draws the entries of a row, and returns the room for their controls.
-pub(super) fn draw(
-    context: &Context<'_>,
-    layout: &Layout,
-    route: Option<&Route>,
-    input: Input,
-    row: Area,
-    figure: &mut Figure,
-) -> Vec<Figure> {
-    match input {
-        Input::Pins if context.state.is_kafka() => Vec::new(),
-        Input::Pins => draw_pins(context, layout, route, row, figure),
-        Input::BrokerSet | Input::AliveSet => draw_set(context, layout, route, input, row, figure),
-    }
-}
-
-/// The number of pins to a broker, or with `None` to brokers that do not exist, and the place of that number.
-pub(super) fn pin_count(
-    context: &Context<'_>,
-    broker: Option<&SceneBroker>,
-    row: Area,
-    card: Area,
-) -> Option<(Text, Area)> {
-    let unplaced =
-        context.scene.unplaced.iter().filter_map(|index| context.scene.groups.get(*index));
-    let count = broker
-        .map_or_else(|| unplaced.filter(|group| group.pinned).count(), |broker| broker.pinned);
-    let beside =
-        if context.can_edit_file() && broker.is_some() { ADD_PIN_WIDTH + INSET } else { 0 };
-    let [long, short] = [
-        Message::new(keys::FIGURE_PIN_COUNT).with("count", u64_of(count)),
-        value::count(u64_of(count)),
-    ]
-    .map(|label| Text::new(context.frame.say(label)));
-    let text = if long.width() + 2 * INSET + beside <= card.width { long } else { short };
-    let width = text.width() + 2 * INSET;
-    let area =
-        Area::new(card.centre_x() - width.midpoint(beside), row.y + DROP, width, TARGET_SIZE);
-    (count > 0).then_some((text, area))
-}
-
-fn draw_pins(
-    context: &Context<'_>,
-    layout: &Layout,
-    route: Option<&Route>,
-    row: Area,
-    figure: &mut Figure,
-) -> Vec<Figure> {
-    let deciding =
-        route.filter(|route| route.is_pinned).and_then(|route| layout.destination(context, route));
-    let brokers = context.scene.brokers.iter().enumerate();
-    let cards = brokers.filter_map(|(index, broker)| {
-        Some((Some((index, broker)), layout.card(context, &broker.id)?))
-    });
-    let mut controls = Vec::new();
-    for (owner, card) in cards.chain(layout.unplaced_card(context).map(|card| (None, card))) {
-        let (index, broker) = owner.unzip();
-        let mut add_x = card.centre_x() - ADD_PIN_WIDTH / 2;
-        if let Some((text, area)) = pin_count(context, broker, row, card) {
-            figure.add(outlined(Shape::rect(area, CHIP_RADIUS), deciding == Some(card)));
-            figure.add(text.colour(Colour::PIN).at(area.x + INSET, area.centre_y()).class("pins"));
-            controls.push(Figure::new(Subject::EditAssignment(FileControl::Pins(index)), area));
-            add_x = area.right() + INSET;
-        }
-        let add = Area::new(add_x, row.y + DROP, ADD_PIN_WIDTH, TARGET_SIZE);
-        controls
-            .extend(index.map(|index| {
-                Figure::new(Subject::EditAssignment(FileControl::AddPin(index)), add)
-            }));
-    }
-    controls
+    Area::new(card.centre_x() - width / 2, row.centre_y() - HEIGHT / 2, width, HEIGHT)
 }
 
 fn outlined(shape: Shape, is_on_route: bool) -> Shape {
@@ -128,8 +50,8 @@ fn outlined(shape: Shape, is_on_route: bool) -> Shape {
     }
 }
 
-/// All entries of a set get one form of label.
-fn draw_set(
+/// Draws the entries of a set with one form of label, and returns the room for their controls.
+pub(super) fn draw(
     context: &Context<'_>,
     layout: &Layout,
     route: Option<&Route>,
@@ -138,7 +60,7 @@ fn draw_set(
     figure: &mut Figure,
 ) -> Vec<Figure> {
     let is_broker_set = input == Input::BrokerSet;
-    let chosen = route.filter(|route| !route.is_pinned).and_then(|route| match is_broker_set {
+    let chosen = route.filter(|route| !route.is_pinned()).and_then(|route| match is_broker_set {
         true => route.preferred.as_ref(),
         false => route.coordinator.as_ref(),
     });
@@ -175,18 +97,20 @@ fn draw_set(
             label = label.size(TEXT_SIZE).bold_if(false).fit(room(area) + INSET);
         }
         let y = area.centre_y();
-        let shift = if is_broker_set { -control_width / 2 } else { control_width / 2 };
+        // The label of a slot leaves its middle only where the cross needs that room.
+        let shift = match is_broker_set {
+            true => (area.width / 2 - control_width - INSET / 2 - label.width() / 2).min(0),
+            false => (control_width + INSET * control_width.signum()) / 2,
+        };
+        let left = area.centre_x() + shift - label.width() / 2;
         figure.add(label.at(area.centre_x() + shift, y).class("entry"));
         if context.can_edit_file() && is_broker_set {
-            let centre = (area.right() - HEIGHT / 2, y);
-            figure.add(Shape::icon(centre, CROSS).stroke(Colour::DIM, 2));
-            controls.push(Figure::new(
-                Subject::SlotAction(index),
-                Area::around(centre, TARGET_SIZE / 2),
-            ));
+            controls.push(Figure::new(Subject::SlotAction(index), area));
         } else if context.can_edit_file() {
             // The switch acts on the broker. The label follows once the file has the change.
-            figure.shapes.extend(switch((area.x + INSET, y), broker.health == Health::Alive));
+            figure
+                .shapes
+                .extend(switch((left - INSET - SWITCH_SIZE.0, y), broker.health == Health::Alive));
             controls.push(Figure::new(Subject::AliveAction(index), area));
         }
     }

@@ -17,19 +17,19 @@ use crate::route::naming;
 use crate::{Figure, keys};
 
 const TAG_PADDING: i32 = 8;
-const FILE_ARROW_LENGTH: i32 = 28;
-const TAG_DROP: i32 = 18;
-const TAG_HEIGHT: i32 = 22;
-const HEARTBEAT_DROP: i32 = 16;
-const HEARTBEAT_LABEL_DROP: i32 = 29;
+const FILE_ARROW_LENGTH: i32 = 20;
+const TAG_DROP: i32 = 13;
+const TAG_HEIGHT: i32 = 20;
+const HEARTBEAT_DROP: i32 = 13;
+const HEARTBEAT_LABEL_DROP: i32 = 24;
 /// The place of the arrow between a card and `assignment.json`, from the card's left side.
 const FILE_ARROW_X: i32 = 11;
 /// The place of its label: to the right of the arrow, and above the card.
 const FILE_LABEL_GAP: i32 = 7;
-const FILE_LABEL_RISE: i32 = 21;
+const FILE_LABEL_RISE: i32 = 10;
 /// The corner of the FindCoordinator arrow: from the card's left side, and below the card.
 const FIND_X: i32 = 24;
-const FIND_DROP: i32 = 14;
+const FIND_DROP: i32 = 10;
 /// The distance between that arrow and its label.
 const FIND_LABEL_GAP: i32 = 6;
 
@@ -162,13 +162,6 @@ pub(super) fn is_actor(context: &Context<'_>, broker: &SceneBroker) -> bool {
     }
 }
 
-/// Whether [`draw`] needs the lane below the cards.
-pub(super) fn uses_lane(context: &Context<'_>) -> bool {
-    let mut all = context.brokers().filter_map(|broker| of(context, broker));
-    all.any(|one| !matches!(one.kind, Kind::Assignment { .. }))
-        || found_coordinator(context).is_some()
-}
-
 /// Draws the exchanges as arrows: up to the file, and in the lane below the cards.
 pub(super) fn draw(context: &Context<'_>, layout: &Layout, figure: &mut Figure) {
     let Some([labels, ..]) = layout.rows.filter(|_| layout.form.has_lane) else {
@@ -232,9 +225,10 @@ pub(super) fn draw(context: &Context<'_>, layout: &Layout, figure: &mut Figure) 
     if let Some(card) = found_coordinator(context).and_then(|id| layout.card(context, id)) {
         let text = Text::new(context.frame.say(keys::FIGURE_FINDS)).colour(Colour::ACCENT);
         let (x, y) = (card.x + FIND_X, card.bottom() + FIND_DROP);
-        let path = format!("M{} {y}H{x}V{}", labels.x + text.width() + FIND_LABEL_GAP, y - 4);
+        let text = text.wrap(labels.width, 2);
+        let start = labels.x + text.width() + FIND_LABEL_GAP;
         figure.add(text.at(labels.x, y - 1));
-        figure.add(Shape::path(path).stroke(Colour::ACCENT, 2));
+        figure.add(Shape::path(format!("M{start} {y}H{x}")).stroke(Colour::ACCENT, 2));
         let head = Line::straight((x, y), (x, card.bottom() + 2)).style(Colour::ACCENT, 2);
         figure.shapes.extend(head.arrow("find"));
     }

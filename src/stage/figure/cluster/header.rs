@@ -18,8 +18,8 @@ use crate::draw::{
 use crate::{Figure, Subject, keys};
 
 /// The room for Start and the menu. Kill needs less.
-const BUTTONS_WIDTH: i32 = 80;
-const KILL_WIDTH: i32 = 68;
+const BUTTONS_WIDTH: i32 = 76;
+const KILL_WIDTH: i32 = 64;
 const WIDE_CARD: i32 = 170;
 const HEIGHT_FOR_BUTTONS: i32 = 56;
 const TALL_CARD: i32 = 200;
@@ -28,12 +28,14 @@ const MEDIUM_CARD: i32 = 90;
 const NARROW_CARD: i32 = 100;
 const GAP: i32 = 6;
 /// The distance of the texts from the card's sides.
-const INSET: i32 = 10;
+const INSET: i32 = 13;
 const NARROW_INSET: i32 = 5;
 /// The buttons, and a text that barely fits, may come this close to the card's right side.
 const EDGE: i32 = 4;
+/// The distance of buttons beside the name from that side.
+const BUTTONS_INSET: i32 = 8;
 /// The distance from the top of the card to the middle of the name, by the height of the card.
-const TALL_NAME_Y: i32 = 22;
+const TALL_NAME_Y: i32 = 21;
 const MEDIUM_NAME_Y: i32 = 19;
 const LOW_NAME_Y: i32 = 14;
 /// The distance from the middle of the count's line to the bottom of the header.
@@ -67,13 +69,15 @@ impl Header {
     /// `height` is that of the cards, unless they are as tall as they need.
     pub(super) fn of(context: &Context<'_>, form: Form, height: Option<i32>) -> Self {
         let (width, height) = (form.width, height.unwrap_or(i32::MAX));
-        let name_size = if width >= WIDE_CARD { form.size + 2 } else { TEXT_SIZE };
+        let name_size = if width >= WIDE_CARD { form.size + 1 } else { TEXT_SIZE };
         let names = context.brokers().map(|one| context.state.broker_name(&one.id));
         let widths = names.map(|name| Text::name(&name).size(name_size).bold().width());
         let longest = widths.max().unwrap_or_default();
         let buttons = if !context.options.has_controls {
             Buttons::None
-        } else if INSET + longest + GAP + BUTTONS_WIDTH <= width && height >= HEIGHT_FOR_BUTTONS {
+        } else if INSET + longest + BUTTONS_INSET + BUTTONS_WIDTH <= width
+            && height >= HEIGHT_FOR_BUTTONS
+        {
             Buttons::Beside
         } else if width >= BUTTONS_WIDTH + 2 * INSET && height >= TALL_CARD {
             Buttons::Below
@@ -99,22 +103,22 @@ impl Header {
         }
     }
 
-    /// The card's name, the state that fits beside it, and the states that do not.
+    /// The card's name, the state that fits beside it, and the urgent and the other states that do not.
     pub(super) fn texts(
         self,
         context: &Context<'_>,
         card: &Card<'_>,
         width: i32,
-    ) -> (Text, Option<Text>, Vec<Text>) {
+    ) -> (Text, Option<Text>, (Vec<Text>, Vec<Text>)) {
         let Some(broker) = card.broker else {
             let title = Text::new(context.frame.say(keys::FIGURE_NO_BROKER));
             let title = title.size(self.name_size).bold().colour(Colour::WARNING);
-            return (title.wrap(width - 2 * self.inset, 1), None, Vec::new());
+            return (title.wrap(width - 2 * self.inset, 1), None, Default::default());
         };
         let room = width
             - self.inset
             - match self.buttons {
-                Buttons::Beside if !card.is_removed => buttons_width(broker) + GAP,
+                Buttons::Beside if !card.is_removed => buttons_width(broker) + BUTTONS_INSET,
                 _ => EDGE,
             };
         let name_of = |broker: &SceneBroker| context.state.broker_name(&broker.id);
@@ -124,10 +128,11 @@ impl Header {
             Health::Dead => Colour::FAINT,
             _ => Colour::INK,
         });
-        let mut states = states(context, broker, card.is_removed);
+        let (mut urgent, mut others) = states(context, broker, card.is_removed);
         let fits = |state: &Text| name.width() + GAP + state.width() <= room;
-        let beside = states.first().is_some_and(fits).then(|| states.remove(0));
-        (name, beside, states)
+        let first = if urgent.is_empty() { &mut others } else { &mut urgent };
+        let beside = first.first().is_some_and(fits).then(|| first.remove(0));
+        (name, beside, (urgent, others))
     }
 
     pub(super) fn draw(
@@ -180,7 +185,7 @@ impl Header {
         let width = buttons_width(broker);
         let (left, top) = match self.buttons {
             Buttons::None => return figure,
-            Buttons::Beside => (area.right() - width - EDGE, middle - BUTTON_HEIGHT / 2),
+            Buttons::Beside => (area.right() - width - BUTTONS_INSET, middle - BUTTON_HEIGHT / 2),
             Buttons::Below => (x - 2, middle + BUTTONS_BELOW_DROP),
             Buttons::Over => {
                 (area.right() - width, (area.y + self.height).min(area.bottom() - BUTTON_HEIGHT))
@@ -239,10 +244,10 @@ fn count(context: &Context<'_>, card: &Card<'_>) -> (String, Message) {
     let is_sweep = context.state.phase() == Some(PhaseKind::Sweep) && !context.options.memory;
     let (key, count, sign) = match card.broker {
         Some(broker) if is_sweep && !broker.swept.is_empty() => {
-            (keys::FIGURE_SWEPT, broker.swept.len(), "−")
+            (keys::FIGURE_SWEPT_COUNT, broker.swept.len(), "−")
         }
         Some(broker) if broker.groups.is_empty() && broker.lost > 0 => {
-            (keys::FIGURE_LEFT, broker.lost, "−")
+            (keys::FIGURE_LEFT_COUNT, broker.lost, "−")
         }
         _ => (keys::FIGURE_GROUP_COUNT, card.groups.len(), ""),
     };
@@ -251,18 +256,16 @@ fn count(context: &Context<'_>, card: &Card<'_>) -> (String, Message) {
     (number, Message::new(key).with("count", count))
 }
 
-/// What is unusual about a broker, most important first.
-fn states(context: &Context<'_>, broker: &SceneBroker, is_removed: bool) -> Vec<Text> {
+/// What is wrong with a broker, and what else is unusual about it. The most important comes first.
+fn states(context: &Context<'_>, broker: &SceneBroker, is_removed: bool) -> (Vec<Text>, Vec<Text>) {
     let text = |message: Message| Text::new(context.frame.say(message)).dim();
     let alarm = |message| text(message).bold().colour(Colour::ERROR);
     if is_removed {
-        return vec![text(keys::FIGURE_REMOVED.into())];
+        return (vec![text(keys::FIGURE_REMOVED.into())], Vec::new());
     }
     let with = |key, health: Health| Message::new(key).with("health", health.as_str());
-    let file = context.state.file();
-    let listings = [broker.listed, file.and_then(|file| file.health(&broker.id))];
-    let listed = listings.into_iter().flatten().find(|health| *health != broker.health);
-    let states = [
+    let listed = context.state.other_listing(broker);
+    let urgent = [
         match broker.health {
             Health::Dead => Some(alarm(with(keys::FIGURE_HEALTH, Health::Dead))),
             Health::Alive if listed.is_none() => None,
@@ -273,9 +276,10 @@ fn states(context: &Context<'_>, broker: &SceneBroker, is_removed: bool) -> Vec<
             .filter(|_| broker.health != Health::Dead)
             .map(|harm| text(harm.label).bold().colour(Harm::colours(harm.is_error).1)),
         is_isolated(context.state.events, &broker.id).then(|| alarm(keys::FIGURE_ISOLATED.into())),
-        (context.state.is_new(broker)).then(|| text(keys::FIGURE_NEW.into()).bold()),
-        (broker.controller).then(|| text(keys::FIGURE_CONTROLLER.into())),
-        listed.map(|health| text(with(keys::FIGURE_LISTED, health)).colour(Colour::PIN)),
     ];
-    states.into_iter().flatten().collect()
+    let others = [
+        (context.state.is_new(broker)).then(|| text(keys::FIGURE_NEW.into())),
+        (broker.controller).then(|| text(keys::FIGURE_CONTROLLER.into())),
+    ];
+    (urgent.into_iter().flatten().collect(), others.into_iter().flatten().collect())
 }

@@ -9,33 +9,31 @@ use orrery_session::broker_order;
 
 use super::card::Card;
 use super::header::Header;
-use super::{Context, DETAILED_BROKERS_MAX, inputs};
+use super::{Context, DETAILED_BROKERS_MAX};
 use crate::Frame;
-use crate::draw::{Area, LEADING, LINK_WIDTH, PADDING, TARGET_SIZE, TEXT_SIZE, Text, px, slots};
+use crate::draw::{Area, LINK_WIDTH, PADDING, TARGET_SIZE, TEXT_SIZE, px, slots};
 use crate::legend::ROW_HEIGHT;
-use crate::route::{HEADING_HEIGHT, ROW_WIDTH_MIN, Route, boxes_height};
+use crate::route::{HEADING_HEIGHT, ROW_WIDTH_MIN, Route, boxes_height, heading_width};
 
 /// The full form needs this height, and cards of this width.
-pub(super) const FULL_HEIGHT_MIN: i32 = 466;
+pub(super) const FULL_HEIGHT_MIN: i32 = 400;
 const FULL_CARD_WIDTH_MIN: i32 = 118;
 /// The height of the lane below the cards, which has the arrows of exchanges.
-const LANE_HEIGHT: i32 = 40;
+const LANE_HEIGHT: i32 = 34;
 const CAPTION_HEIGHT: i32 = 36;
-/// The line below the labels of the rows that names the cards.
-pub(super) const TITLE_HEIGHT: i32 = 24;
+/// The distance from the top of the cards to the middle of their title, which stands below the labels of the rows.
+pub(super) const TITLE_Y: i32 = 22;
 const MARGIN: i32 = 8;
 /// How far the frame of the inputs reaches below its content.
 const FRAME_PADDING: i32 = 5;
-/// The full form: the distance between that frame and the cards.
-const FRAME_GAP: i32 = 12;
 /// The smallest card has only its broker's name.
 const TILE: (i32, i32) = (62, 24);
 /// The route's boxes are left out if the cards would get less than this height.
 const CARDS_HEIGHT_MIN: i32 = 100;
 const PADDED_WIDTH_MIN: i32 = 420;
-const AIRY_HEIGHT_MIN: i32 = 556;
+/// From this height on, a wide frame has its rows further apart.
+pub(super) const AIRY_HEIGHT_MIN: i32 = 540;
 const SHARED_CAPTION_WIDTH_MIN: i32 = 860;
-const HEADING_LABEL_WIDTH: i32 = 104;
 const HEADING_WIDTH_MAX: i32 = 380;
 const GRID_WIDTH_MIN: i32 = 480;
 const GRID_CARD_WIDTH: i32 = 160;
@@ -43,23 +41,23 @@ const ROW_GAP_MAX: i32 = 10;
 /// The frame sizes from which text is drawn larger than usual.
 const LARGE_TEXT_WIDTH_MIN: i32 = 1400;
 const LARGE_TEXT_HEIGHT_MIN: i32 = 700;
-const MEDIUM_TEXT_WIDTH_MIN: i32 = 1000;
-const MEDIUM_TEXT_HEIGHT_MIN: i32 = 540;
+pub(super) const MEDIUM_TEXT_WIDTH_MIN: i32 = 1000;
 const LARGE_TEXT_SIZE: i32 = 16;
 const MEDIUM_TEXT_SIZE: i32 = 14;
 /// The labels of the rows are this many times as wide as their text size, plus their padding.
-const LABELS_WIDTH_EM: i32 = 17;
-const LABELS_PADDING: i32 = 11;
+const LABELS_WIDTH_EM: i32 = 6;
+const LABELS_PADDING: i32 = 72;
 /// The distance between parts that stand one below the other, such as the cards and the legend.
 const PART_GAP: i32 = 4;
 /// The room below the cards if there is no lane.
-const CARDS_MARGIN: i32 = 6;
-/// The lines of text in the label of each of the route's rows.
-const PINS_LINES: i32 = 3;
-const SET_LINES: i32 = 4;
-/// The least distance below the row of pins, and below that of the broker set.
-const PINS_GAP: i32 = 8;
-const BROKER_SET_GAP: i32 = 2;
+const CARDS_MARGIN: i32 = 14;
+/// The height of a row's title and question.
+const LABEL_HEIGHT: i32 = 36;
+/// The least distance between the middles of two rows, and between the frame of the inputs and the cards.
+const ROW_PITCH: i32 = 54;
+const FRAME_GAP: i32 = 13;
+/// What a large frame adds to the first of them.
+const AIRY_GAP: i32 = 16;
 /// A slide with at most this many groups gives its spare height to the route.
 const FEW_GROUPS: usize = 3;
 /// The proportions that a card in a grid should have.
@@ -84,6 +82,8 @@ pub(super) struct Layout {
     pub(super) inputs: Option<[Area; 2]>,
     /// The full form: the label of each of the route's rows.
     pub(super) rows: Option<[Area; 3]>,
+    /// The full form: where the cards begin.
+    pub(super) cards_top: i32,
     pub(super) boxes: Option<Area>,
     /// The room for the link to the group's figure.
     pub(super) link: Option<Area>,
@@ -101,7 +101,7 @@ const fn content_area(width: i32) -> Area {
 const fn text_size(frame: Frame) -> i32 {
     match (frame.width, frame.height) {
         (LARGE_TEXT_WIDTH_MIN.., LARGE_TEXT_HEIGHT_MIN..) => LARGE_TEXT_SIZE,
-        (MEDIUM_TEXT_WIDTH_MIN.., MEDIUM_TEXT_HEIGHT_MIN.. | 0) => MEDIUM_TEXT_SIZE,
+        (MEDIUM_TEXT_WIDTH_MIN.., AIRY_HEIGHT_MIN.. | 0) => MEDIUM_TEXT_SIZE,
         _ => TEXT_SIZE,
     }
 }
@@ -114,8 +114,7 @@ const fn labels_width(size: i32) -> i32 {
 /// The distance between cards, which shrinks as their number grows.
 const fn gap(cards: usize) -> i32 {
     match cards {
-        ..=3 => 20,
-        4..=12 => 10,
+        ..=12 => 10,
         _ => 4,
     }
 }
@@ -138,7 +137,7 @@ impl Layout {
         let (inner, size) = (content_area(frame.width), text_size(frame));
         let band = |y, height| Area { y, height, ..inner };
         let caption = band(MARGIN, context.options.caption.map_or(0, |_| CAPTION_HEIGHT));
-        let below = footer.unwrap_or_default();
+        let below = footer.map_or(0, |height| height + PART_GAP);
         let is_full = parts.has(Part::Route)
             && fits_full(frame, cards.len())
             && (frame.height <= 0 || frame.height - caption.height - below >= FULL_HEIGHT_MIN);
@@ -153,6 +152,7 @@ impl Layout {
             heading: band(caption.bottom(), HEADING_HEIGHT),
             inputs: None,
             rows: None,
+            cards_top: 0,
             boxes: None,
             link: None,
             cards: Vec::new(),
@@ -165,7 +165,7 @@ impl Layout {
             layout.place_grid(context, cards)
         };
         if !is_full || footer.is_some() {
-            layout.legend.y = bottom + PART_GAP;
+            layout.legend.y = bottom + PART_GAP * i32::from(!is_full);
         }
         layout.height = match frame.height {
             1.. => frame.height,
@@ -176,47 +176,46 @@ impl Layout {
 
     /// Lays out the full form, and returns the bottom of the lane below the cards.
     fn place_rows(&mut self, context: &Context<'_>, cards: &[Card<'_>], footer: i32) -> i32 {
-        let (inner, line) = (self.heading, self.form.size + LEADING);
-        let labels = labels_width(self.form.size);
-        let label = |y, lines| Area::new(inner.x, y, labels - MARGIN, lines * line);
+        let (inner, labels) = (self.heading, labels_width(self.form.size));
+        let label = |y, height| Area::new(inner.x, y, labels - MARGIN, height);
         let extra = self.extra_row_gap(context, footer);
         self.heading.y += extra / 2;
-        let first = label(self.heading.bottom() + PART_GAP + extra / 2, PINS_LINES);
-        let second = label(first.bottom() + PINS_GAP + extra, SET_LINES);
-        let third = label(second.bottom() + BROKER_SET_GAP + extra, SET_LINES);
-        self.rows = Some([first, second, third]);
+        let first = self.heading.bottom() + extra / 2;
+        let rows = [0, 1, 2].map(|row| label(first + row * (ROW_PITCH + extra), LABEL_HEIGHT));
+        self.rows = Some(rows);
+        let end = rows[2].bottom() + 2 + extra / 2;
+        self.place_frame(inner, inner, end);
+        let top = end + FRAME_PADDING + FRAME_GAP + extra / 2;
+        self.cards_top = top;
         let lane = if self.form.has_lane { LANE_HEIGHT } else { CARDS_MARGIN };
-        self.place_frame(inner, inner, third.bottom());
-        let top = self.cards_top();
-        let height = context.frame.height - MARGIN - footer - lane - top;
+        let height = context.frame.height - footer - lane - top;
         let room = Area::new(inner.x + labels, top, inner.width - labels, height);
         let bottom = self.place_cards(context, cards, room, cards.len());
-        // The lane is left to the exchanges.
-        let link = label(bottom - TARGET_SIZE, 0);
-        self.link = Some(Area { height: TARGET_SIZE, ..link });
+        let link = label(
+            top + TITLE_Y + TARGET_SIZE / 2,
+            TARGET_SIZE * i32::from(context.options.has_controls),
+        );
+        self.link = Some(link);
         if footer == 0 {
-            let y = top + TITLE_HEIGHT;
-            self.legend = Area { height: link.y - y, ..label(y, 0) };
+            let y = link.bottom() + PART_GAP;
+            self.legend = label(y, bottom - y);
         }
         bottom + lane
     }
 
-    /// How much of the frame's spare height goes between two rows of the route.
+    /// What is added to the distance between two rows. In the page it does not depend on whether a chart stands below.
     fn extra_row_gap(&self, context: &Context<'_>, footer: i32) -> i32 {
-        const WITHOUT_HEIGHT: i32 = 8;
-        /// A gap gets one of this many parts of the spare height, up to its maximum.
-        const USUAL_PARTS: i32 = 8;
-        const USUAL_MAX: i32 = 12;
-        const SLIDE_PARTS: i32 = 5;
+        /// A gap gets one of this many parts of a slide's spare height, up to its maximum.
+        const SLIDE_PARTS: i32 = 8;
         const SLIDE_MAX: i32 = 40;
 
         let height = context.frame.height - self.caption.height;
         if context.frame.height == 0 {
-            WITHOUT_HEIGHT
+            AIRY_GAP
         } else if !context.options.has_controls && context.scene.groups.len() <= FEW_GROUPS {
             ((height - footer - FULL_HEIGHT_MIN) / SLIDE_PARTS).clamp(0, SLIDE_MAX)
         } else {
-            ((height - AIRY_HEIGHT_MIN) / USUAL_PARTS).clamp(0, USUAL_MAX)
+            AIRY_GAP * i32::from(self.form.size > TEXT_SIZE && height >= AIRY_HEIGHT_MIN)
         }
     }
 
@@ -227,11 +226,8 @@ impl Layout {
         let link = if context.options.has_controls { LINK_WIDTH } else { 0 };
         // A caption shares its line with the route's heading.
         if self.caption.height > 0 && inner.width >= SHARED_CAPTION_WIDTH_MIN {
-            let title = inputs::name(context, self.form.size);
-            let name = Text::name(context.group.unwrap_or_default()).size(self.form.size + 1);
-            self.caption.width -= (title.width() + name.bold().width() + HEADING_LABEL_WIDTH)
-                .min(HEADING_WIDTH_MAX)
-                + link;
+            let width = heading_width(frame, context.group.unwrap_or_default(), self.form.size);
+            self.caption.width -= width.min(HEADING_WIDTH_MAX) + 2 * MARGIN + link;
             let x = self.caption.right() + MARGIN;
             self.heading = Area::new(x, MARGIN, inner.right() - x, CAPTION_HEIGHT);
         }
@@ -269,11 +265,6 @@ impl Layout {
             Area::new(area.x - side, y, area.width + 2 * side, bottom + FRAME_PADDING - y)
         };
         self.inputs = Some([padded(heading, heading.y), padded(content, heading.bottom() - 2)]);
-    }
-
-    /// The full form: where the cards begin.
-    pub(super) fn cards_top(&self) -> i32 {
-        self.inputs.map_or(0, |[_, frame]| frame.bottom() + FRAME_GAP)
     }
 
     /// The number of columns that gives the cards the best proportions.
@@ -344,7 +335,9 @@ impl Layout {
     pub(super) fn file_place(&self) -> Area {
         let card = self.cards.first().map_or(self.heading, |(_, area)| *area);
         match self.rows {
-            Some([_, brokers, _]) => Area { y: brokers.y, ..card },
+            Some(_) => {
+                Area::new(self.heading.centre_x(), self.heading.bottom() - PART_GAP, card.width, 0)
+            }
             None => self.boxes.unwrap_or(card),
         }
     }

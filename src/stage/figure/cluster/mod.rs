@@ -2,20 +2,20 @@
 
 mod card;
 mod cells;
+mod chip;
 mod entries;
 mod exchange;
+mod foot;
 mod harm;
 mod header;
 mod inputs;
 mod layout;
 mod risk;
 mod route_line;
-mod row;
-mod sections;
+mod rows;
 mod state;
 mod sweep;
 mod symbol;
-mod trails;
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -32,7 +32,7 @@ use self::card::Card;
 pub use self::cells::Cells;
 pub use self::inputs::{FileControl, Input};
 pub use self::layout::fits_full;
-use self::layout::{FULL_HEIGHT_MIN, Layout};
+use self::layout::{AIRY_HEIGHT_MIN, FULL_HEIGHT_MIN, Layout, MEDIUM_TEXT_WIDTH_MIN};
 pub use self::state::ClusterState;
 pub(super) use self::state::Source;
 use self::symbol::Symbol;
@@ -169,13 +169,15 @@ pub fn height_range(frame: Frame, brokers: usize, rows: usize) -> (i32, i32) {
     const ROWS_USEFUL_MAX: usize = 14;
     const NEEDED_ROW_HEIGHT: i32 = 24;
     const USEFUL_ROW_HEIGHT: i32 = 20;
-    const FULL_EXTRA_HEIGHT: i32 = 70;
-    const USEFUL_EXTRA_HEIGHT: i32 = 60;
+    const FULL_EXTRA_HEIGHT: i32 = 54;
+    const USEFUL_EXTRA_HEIGHT: i32 = 50;
     const GRID_HEIGHT_PER_BROKER: i32 = 4;
 
     let further_rows = |most| px(rows.clamp(ROWS_MIN, most) - ROWS_MIN);
     let least = if fits_full(frame, brokers) {
-        FULL_HEIGHT_MIN + FULL_EXTRA_HEIGHT + NEEDED_ROW_HEIGHT * further_rows(ROWS_NEEDED_MAX)
+        let is_wide = frame.width >= MEDIUM_TEXT_WIDTH_MIN;
+        let base = if is_wide { AIRY_HEIGHT_MIN } else { FULL_HEIGHT_MIN + FULL_EXTRA_HEIGHT };
+        base + NEEDED_ROW_HEIGHT * further_rows(ROWS_NEEDED_MAX)
     } else {
         GRID_HEIGHT_MIN + GRID_HEIGHT_PER_BROKER * px(brokers)
     };
@@ -220,21 +222,10 @@ pub fn decided_by(decider: Decider) -> Message {
     Message::new(keys::FIGURE_DECIDED_BY).with("decider", decider.as_str())
 }
 
-/// Where a group has moved from and what has decided that, as its card says it.
+/// Where a group has moved from, as its chip says it.
 #[must_use]
 pub fn move_label(flavor: Flavor, group: &SceneGroup) -> Option<Message> {
-    let from = flavor.broker_name(group.moved_from.as_ref()?);
-    Some(with_cause(naming(keys::FIGURE_FROM, &from), group.moved_by))
-}
-
-/// Adds what has decided a move to the words for it. Apache Kafka has no such choice.
-fn with_cause(words: Message, decider: Option<Decider>) -> Message {
-    match decider {
-        Some(decider) => Message::new(keys::FIGURE_MOVE_WITH_CAUSE)
-            .with("move", vec![words])
-            .with("cause", vec![decided_by(decider)]),
-        None => words,
-    }
+    Some(naming(keys::FIGURE_FROM, &flavor.broker_name(group.moved_from.as_ref()?)))
 }
 
 /// What the mark of [`ClusterState::marking_risk`] means.
@@ -352,12 +343,10 @@ impl<'a> Context<'a> {
         if drawn.iter().any(risk::is_drawn_in) {
             symbols.insert(Symbol::AtRisk);
         }
-        let trails = trails::draw(self, &layout, &drawn, area);
         if !self.is_phone() {
             inputs::draw(self, &layout, &mut figure);
         }
         figure.parts.extend(drawn);
-        figure.parts.extend(trails);
         if self.is_phone() {
             inputs::draw(self, &layout, &mut figure);
         }

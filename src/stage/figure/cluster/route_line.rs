@@ -4,35 +4,33 @@ use orrery_model::base::messages::Message;
 
 use super::entries::{self, PASSAGE};
 use super::{Context, Layout};
-use crate::draw::{Area, Colour, LINE_HEIGHT, Line, Point, Shape, Text};
+use crate::draw::{Area, CHIP_RADIUS, Colour, LINE_HEIGHT, Line, Point, Shape, Text};
 use crate::route::{Former, Route};
 use crate::{Figure, keys};
 
-const TURN_RADIUS: i32 = 8;
+const TURN_RADIUS: i32 = 4;
 const HEAD_LENGTH: i32 = 10;
-const HASH_ARROW_LENGTH: i32 = 14;
+const HASH_ARROW_LENGTH: i32 = 13;
 
 pub(super) fn draw(
     context: &Context<'_>,
     layout: &Layout,
     route: &Route,
-    [pins, slots, alive]: [Area; 3],
-    has_alive_set: bool,
+    [_, slots, alive]: [Area; 3],
     figure: &mut Figure,
 ) -> Option<()> {
     let entry = |row, card| entries::place(layout, row, card);
-    if route.is_pinned {
+    if route.is_pinned() {
         // A pin skips both sets, so its line passes beside their entries.
         let card = layout.destination(context, route)?;
-        let broker = route.coordinator.as_ref().and_then(|id| context.scene.broker(id));
-        let pin = entries::pin_count(context, broker, pins, card)
-            .map_or(entry(pins, card), |(_, area)| area);
-        let x = (entry(slots, card).x - 2 * PASSAGE).max(card.x + 2);
-        arrow(bottom(pin), slots.y - TURN_RADIUS, (x, card.y), "route-pin", figure);
-        let y = pin.bottom().midpoint(slots.y - TURN_RADIUS);
-        let label = decision(context, keys::FIGURE_PIN_LABEL);
-        let x = (pin.centre_x() + PASSAGE).min(context.frame.width - label.width());
-        figure.add(label.at(x, y));
+        let slot = entry(slots, card);
+        let (x, y) = ((slot.x - 2 * PASSAGE).max(card.x + 2), slot.y - HASH_ARROW_LENGTH);
+        let label = decision(context, keys::FIGURE_PIN_LABEL).colour(Colour::ON_ACCENT);
+        let tag =
+            Area::new(x - PASSAGE, y - LINE_HEIGHT, label.width() + 2 * PASSAGE, LINE_HEIGHT + 2);
+        arrow((x, y), card.y, (x, card.y), "route-pin", figure);
+        figure.add(Shape::rect(tag, CHIP_RADIUS).fill(Colour::ACCENT));
+        figure.add(label.at(x, tag.centre_y()));
         return Some(());
     }
     let preferred = layout.card(context, route.preferred.as_deref()?)?;
@@ -43,24 +41,17 @@ pub(super) fn draw(
         draw_former(context, former, entry(slots, card), card, figure);
     }
     // The line starts at a label, because the pins above it have not chosen the slot.
-    let group = context.scene.group(&route.group);
-    let score =
-        group.is_some_and(|group| group.slot.is_none()).then(|| keys::FIGURE_SCORE_LABEL.into());
     let (x, y) = (slot.centre_x(), slot.y - HASH_ARROW_LENGTH);
-    if let Some(label) = route.arithmetic(1).or(score) {
-        let label = decision(context, label).centred().fit(preferred.width);
+    if let Some(label) = route.arithmetic.clone() {
+        let label = decision(context, label).centred();
         figure.add(label.at(x, y - LINE_HEIGHT / 2));
     }
     arrow((x, y), slot.y, top(slot), "route-hash", figure);
 
     let card = layout.card(context, route.coordinator.as_deref()?)?;
-    if !has_alive_set {
-        arrow(bottom(slot), card.y, top(card), "route-end", figure);
-        return Some(());
-    }
     let chosen = entry(alive, card);
     arrow(bottom(chosen), card.y, top(card), "route-end", figure);
-    let lane = slot.bottom().midpoint(chosen.y) + 2;
+    let lane = slot.bottom().midpoint(chosen.y).min(chosen.y - HEAD_LENGTH - TURN_RADIUS);
     let is_fallback = card != preferred;
     arrow(bottom(slot), lane, top(chosen), if is_fallback { "route-fallback" } else { "" }, figure);
     if is_fallback {
@@ -87,9 +78,7 @@ fn draw_former(
     let (x, y) = (slot.centre_x(), slot.y - HASH_ARROW_LENGTH);
     let label = Text::new(context.frame.say(former.arithmetic.clone())).dim();
     let label = label.centred().fit(card.width);
-    figure.add(label.at(x, y - LINE_HEIGHT / 2));
-    let line = Line::straight((x, y), (x, slot.y - 2)).style(Colour::OUTLINE, 1);
-    figure.shapes.extend(line.dashed_if(true).arrow("route-former"));
+    figure.add(label.at(x, y - LINE_HEIGHT / 2).class("route-former"));
 }
 
 const fn top(area: Area) -> Point {

@@ -235,23 +235,6 @@ impl<'a> ClusterState<'a> {
         removals.filter_map(|event| event.group.as_ref())
     }
 
-    /// The number of pins that the controller has added in this run, and that no user has changed since.
-    pub(super) fn pins_by_controller(&self) -> usize {
-        let mut pins = BTreeMap::new();
-        for event in self.events {
-            match (&event.what, &event.group) {
-                (EventKind::EntryMinted { to, .. }, Some(group)) => _ = pins.insert(group, to),
-                (EventKind::EntryRepicked { to, .. }, Some(group)) => {
-                    pins.entry(group).and_modify(|broker| *broker = to);
-                }
-                _ => {}
-            }
-        }
-        let pin_of = |group| self.view()?.entry(group);
-        let kept = pins.into_iter().filter(|(group, to)| pin_of(group) == Some(to));
-        kept.count()
-    }
-
     /// The brokers that accept a group's requests although they do not coordinate it.
     #[must_use]
     pub fn rivals(&self, group: &SceneGroup) -> Vec<Arc<str>> {
@@ -272,13 +255,10 @@ impl<'a> ClusterState<'a> {
         Some(self.before()?.system().kaas().ok()?.in_force()?)
     }
 
-    /// Whether the hash has left the broker to which a group is pinned.
-    pub(super) fn is_held(&self, group: &SceneGroup) -> bool {
-        let has_changed =
-            |view: &View| view.owner(&group.id).hash_broker != group.hash_broker.as_deref();
-        group.pinned
-            && group.coordinator != group.hash_broker
-            && self.earlier_view().is_some_and(has_changed)
+    /// The health that the file gives a broker, in the loaded version or on the volume, if that is not its real one.
+    pub(super) fn other_listing(&self, broker: &SceneBroker) -> Option<Health> {
+        let listings = [broker.listed, self.file().and_then(|file| file.health(&broker.id))];
+        listings.into_iter().flatten().find(|health| *health != broker.health)
     }
 
     /// Whether the last action has added a broker.
@@ -313,8 +293,12 @@ impl<'a> ClusterState<'a> {
         }
     }
 
+    pub(super) fn flavor(&self) -> Flavor {
+        self.system().map_or(Flavor::Kaas, Flavor::of)
+    }
+
     pub(super) fn broker_name(&self, id: &str) -> String {
-        self.system().map_or(Flavor::Kaas, Flavor::of).broker_name(id)
+        self.flavor().broker_name(id)
     }
 
     pub(super) fn is_kafka(&self) -> bool {

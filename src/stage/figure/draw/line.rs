@@ -36,13 +36,6 @@ impl Line {
         Self::new(data, (middle, y2), (x2, y2))
     }
 
-    /// A curve that leaves downwards, reaches this depth, and arrives upwards at the same height.
-    pub fn dip((x1, y): Point, depth: i32, x2: i32) -> Self {
-        let low = y + depth * 4 / 3;
-        let data = format!("M{x1} {y}C{x1} {low} {x2} {low} {x2} {}", y + HEAD_LENGTH / 2);
-        Self::new(data, (x2, low), (x2, y))
-    }
-
     pub fn style(self, colour: Colour, width: i32) -> Self {
         Self { colour, width, ..self }
     }

@@ -1,7 +1,6 @@
 //! The group's state machine, with the last transition and its cause.
 
 use orrery_model::base::messages::Message;
-use orrery_model::kaas;
 use orrery_model::protocol::api::ApiKey;
 use orrery_model::protocol::api::consumer_group::GroupType;
 use orrery_model::protocol::group::GroupState::{
@@ -10,7 +9,6 @@ use orrery_model::protocol::group::GroupState::{
 };
 use orrery_session::Trigger;
 
-use super::state::Source;
 use super::{GroupState, Pen, around, whole};
 use crate::draw::{Area, Colour, Line, Shape, Text};
 use crate::{Figure, Subject, keys};
@@ -57,25 +55,7 @@ const fn states(group_type: GroupType) -> [State; 5] {
     }
 }
 
-/// All transitions that the group can make, as indexes of [`states`]. The usual ones may be left out.
-fn transitions(state: &GroupState) -> Vec<(i32, i32)> {
-    let index = |wanted: State| {
-        (0..).zip(states(state.group_type)).find(|(_, own)| *own == wanted).map(|(index, _)| index)
-    };
-    match (state.group_type, &state.source) {
-        // The state follows from the members' epochs, so one heartbeat can lead to any other.
-        (GroupType::Consumer, _) => {
-            vec![(3, 1), (2, 1), (3, 0), (2, 0), (3, 2), (0, 2), (0, 3), (1, 3)]
-        }
-        (_, Source::Simulated(now, _)) if now.system().kaas().is_ok() => {
-            let moves = kaas::group::State::MOVES.into_iter();
-            moves.filter_map(|(from, to)| index(from.into()).zip(index(to.into()))).collect()
-        }
-        _ => vec![(3, 1), (2, 1)],
-    }
-}
-
-/// Draws all states and transitions. The usual ones and the last one taken have a label.
+/// Draws all states, the usual transitions and the last one taken, each with its label.
 /// Without room for that, it draws the current state.
 pub(super) fn draw(state: &GroupState, pen: Pen, area: Area) -> Figure {
     let mut figure = Figure::new(Subject::Picture, area);
@@ -105,9 +85,6 @@ pub(super) fn draw(state: &GroupState, pen: Pen, area: Area) -> Figure {
     let mut arrows = vec![(0, 4), (0, 1), (1, 0), (1, 2), (2, 3)];
     arrows.push(taken.filter(is_far).unwrap_or((3, 1)));
     arrows.extend(taken.filter(|(from, to)| from - to == 1 && *to > 0 && *from < DEAD_INDEX));
-    for shortcut in transitions(state).iter().filter(|one| !arrows.contains(one)) {
-        figure.shapes.extend(diagram.rail(*shortcut, false));
-    }
     for (from, to) in arrows.iter().copied() {
         let is_paired = arrows.contains(&(to, from));
         let shapes = diagram.arrow((from, to), is_paired, Some((from, to)) == taken);

@@ -21,8 +21,9 @@ pub(super) fn draw(plot: &Plot<'_>, traced: Option<usize>, strokes: &mut Strokes
     let mut arrivals = Arrivals::new();
     for (number, step) in plot.steps.iter().enumerate() {
         if let Some(before) = before.replace(step.state) {
-            let ends = ribbons(rows, before, step, strokes).into_iter();
-            arrivals.extend(ends.map(|(row, y)| ((number, row), (step.end, y))));
+            for (row, y, height) in ribbons(rows, before, step, strokes) {
+                arrivals.entry((number, row)).or_default().push(((step.end, y), height));
+            }
         }
         for row in (0..rows.len()).filter(|row| rows.count(step.state, *row) > 0) {
             let (top, height) = rows.band(step.state, row);
@@ -118,13 +119,13 @@ pub(super) fn columns<'p>(
 }
 
 /// In each row the ribbons are stacked in the order of their other ends, so that they do not cross there.
-/// Returns the row and the middle of the end of each ribbon that moves groups.
+/// Returns the row, the middle and the height of the end of each ribbon that moves groups.
 fn ribbons(
     rows: &Rows,
     before: &PlacementState,
     step: &Step<'_>,
     strokes: &mut Strokes,
-) -> Vec<(usize, i32)> {
+) -> Vec<(usize, i32, i32)> {
     let mut ends = Vec::new();
     let stays = (0..rows.len()).map(|row| ((row, row, Kind::Stays), rows.count(before, row)));
     let mut flows = stays.into_map();
@@ -148,7 +149,7 @@ fn ribbons(
         };
         let y1 = stacked(&mut left, before, from);
         let y2 = stacked(&mut arrived, step.state, to);
-        ends.extend((from != to).then_some((to, y2 + height / 2)));
+        ends.extend((from != to).then_some((to, y2 + height / 2, height)));
         if y1 == y2 {
             strokes.band(kind, (step.start, step.end), y1, height);
         } else {

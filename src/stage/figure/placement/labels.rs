@@ -203,7 +203,7 @@ pub(super) fn key(frame: Frame, plots: &[Plot<'_>], traced: Option<&str>) -> Vec
     };
     let mut entries = Vec::from_iter(kinds.into_iter().rev().map(entry));
     if plots.iter().any(|plot| risk::is_marked(plot)) {
-        entries.insert(0, Entry::new(text(keys::PLACEMENT_KEY_RISK), risk::mark));
+        entries.insert(0, Entry::new(text(keys::PLACEMENT_KEY_RISK), risk::symbol));
     }
     for (health, key) in
         [(Health::Dead, keys::PLACEMENT_KEY_DOWN), (Health::Draining, keys::PLACEMENT_KEY_DRAINING)]

@@ -11,6 +11,7 @@ use crate::draw::{Point, px};
 
 const PAUSE_HEIGHT_MIN: i32 = 5;
 const PAUSE_HEIGHT_MAX: i32 = 10;
+const MARK_HEIGHT_MAX: i32 = 6;
 
 pub(super) fn draw(
     plot: &Plot<'_>,
@@ -52,15 +53,10 @@ pub(super) fn draw(
                     line.last().filter(|[_, (x, _)]| *x == step.start).map_or(y, |[_, (_, y)]| *y);
                 let kind = kinds.get(group).map_or(Kind::Stays, |(kind, ..)| *kind);
                 let curve = [(step.start, old_y), (step.end, y)];
-                if kinds.get(group).is_some_and(|(_, from, _)| from.is_some()) {
-                    // The first line of a row that has arrived on top, or else the last one.
-                    match index {
-                        0 => _ = ends.insert((number, row), (step.end, y)),
-                        _ if index + 1 == order.len() => {
-                            _ = ends.entry((number, row)).or_insert((step.end, y))
-                        }
-                        _ => {}
-                    }
+                if kinds.get(group).is_some_and(|(_, from, to)| from.is_some() && from != to) {
+                    ends.entry((number, row))
+                        .or_default()
+                        .push(((step.end, y), (pitch - 1).min(MARK_HEIGHT_MAX)));
                 }
                 for (kind, piece) in [(kind, curve), (Kind::Stays, [(step.end, y), (step.next, y)])]
                 {

@@ -19,6 +19,7 @@ use orrery_model::base::cast::u64_of;
 use orrery_model::base::time::Millis;
 use orrery_session::{Placement, Session};
 
+pub use self::bars::height_range as bars_height_range;
 use self::rows::Rows;
 pub use self::step_axis::STEP_AXIS_HEIGHT;
 use self::strokes::{Kind, Strokes};
@@ -50,7 +51,7 @@ const SPACIOUS_EXTRA_HEIGHT: i32 = 34;
 const COMPACT_ROWS_MAX: i32 = 8;
 const SPACIOUS_ROWS_MAX: i32 = 24;
 /// The least height of all compact rows of a run together.
-const ROWS_HEIGHT_MIN: i32 = 72;
+const ROWS_HEIGHT_MIN: i32 = 92;
 /// The most height that a run's spacious rows take in total beyond their compact height.
 const ROWS_GROWTH_MAX: i32 = 140;
 /// The height that `height_range` adds to the runs, the axis and the legend.
@@ -120,7 +121,7 @@ pub fn height_range(frame: Frame, placements: &[&Placement]) -> (i32, i32) {
 /// Draws the cost of the runs' action if they have only one, and otherwise their placement.
 #[must_use]
 pub fn over_time(frame: Frame, tracks: &[Track], traced: Option<&str>) -> Chart {
-    bars::draw(frame, tracks, traced).unwrap_or_else(|| draw(frame, tracks, traced))
+    bars::draw(frame, tracks).unwrap_or_else(|| draw(frame, tracks, traced))
 }
 
 /// Draws the placement of the runs, one above the other. They fill `frame.height`, unless that is 0.
@@ -267,9 +268,7 @@ impl Plot<'_> {
             None => bands::draw(self, traced, &mut strokes),
         };
         figure.shapes.extend(strokes.shapes(pitch));
-        for place in risk::places(self, &arrivals) {
-            figure.add(risk::mark(place).class("risk"));
-        }
+        figure.shapes.extend(risk::marks(self, &arrivals));
         if self.strip.height > 0 {
             let mut strokes = Strokes::new(preview);
             let (bottom, height) =

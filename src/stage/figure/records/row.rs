@@ -1,5 +1,6 @@
 //! One partition of the records figure.
 
+use crate::draw::{LEADING, TEXT_SIZE};
 use std::ops::Range;
 use std::sync::Arc;
 
@@ -250,13 +251,20 @@ impl RecordRow<'_> {
             }
             let is_skipped = skipped.iter().any(|range| range.contains(&cell.start));
             canvas.figure.shapes.extend(paint(area, &colours, is_skipped));
-            let label =
-                if cell.end - cell.start == 1 { cell.start.to_string() } else { "…".to_owned() };
-            let label = Text::new(label)
-                .size(self.size())
-                .bold_if(colours.len() > 1 || is_skipped)
-                .centred();
-            canvas.figure.add(label.at(area.centre_x(), area.centre_y()));
+            let label = |words: String, size| {
+                Text::new(words).size(size).bold_if(colours.len() > 1 || is_skipped).centred()
+            };
+            let (x, y) = (area.centre_x(), area.centre_y());
+            if cell.end - cell.start == 1 {
+                canvas.figure.add(label(cell.start.to_string(), self.size()).at(x, y));
+                continue;
+            }
+            // A cell of several records has its first offset above its last.
+            let size = (area.height / 2 - LEADING).min(self.size() - 2).max(TEXT_SIZE);
+            let (first, last) =
+                (label(format!("{}–", cell.start), size), label((cell.end - 1).to_string(), size));
+            let drop = first.height() / 2;
+            canvas.figure.shapes.extend([first.at(x, y - drop), last.at(x, y + drop + 1)]);
         }
         let next = Area::new(canvas.x(self.records.end), row.y, width, row.height);
         let outline = Shape::rect(next, CELL_RADIUS).stroke(Colour::OUTLINE, 1);

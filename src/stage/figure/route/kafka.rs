@@ -9,8 +9,7 @@ use orrery_model::base::names::shown;
 use orrery_model::kafka::cluster::Cluster;
 use orrery_scenario::Flavor;
 
-use super::{Route, Stage, modulo, naming};
-use crate::draw::Colour;
+use super::{ALIVE_SET, BROKER_SET, Route, Stage, modulo, naming};
 use crate::keys;
 
 impl Route {
@@ -22,53 +21,55 @@ impl Route {
         let previous = before.filter(|before| Some(*before) != leader);
         let name = |id: &str| Flavor::Kafka.broker_name(id);
         let naming = |key, id| naming(key, &name(id));
-        let decision = match (leader, previous.or(preferred)) {
-            (None, _) => (keys::FIGURE_NO_LEADER.into(), Colour::ERROR),
+        let (stage, has_changed) = match (leader, previous.or(preferred)) {
+            (None, _) => (Stage::problem(keys::FIGURE_NO_LEADER), true),
             (Some(id), _) if !cluster.live().any(|live| **live == *id) => {
-                (naming(keys::FIGURE_LEADER_DOWN, id), Colour::ERROR)
+                (Stage::problem(naming(keys::FIGURE_LEADER_DOWN, id)), true)
             }
             (Some(id), _) if previous.is_some() && leader == preferred => {
-                (naming(keys::FIGURE_LEADER_PREFERRED, id), Colour::ACCENT)
+                (Stage::new(naming(keys::FIGURE_LEADER_PREFERRED, id)), true)
             }
-            (Some(id), Some(other)) if id != other => (
-                naming(keys::FIGURE_LEADER_REPLACES, id).with("other", shown(&name(other))),
-                Colour::ACCENT,
-            ),
-            (Some(id), _) => (naming(keys::FIGURE_LEADER, id), Colour::DIM),
+            (Some(id), Some(other)) if id != other => {
+                let words = naming(keys::FIGURE_LEADER_REPLACES, id);
+                (Stage::new(words.with("other", shown(&name(other)))), true)
+            }
+            (Some(id), _) => (Stage::new(naming(keys::FIGURE_LEADER, id)), false),
         };
         let count = u32_of(cluster.offsets_leaders().len());
-        Self::of_partition(group, (partition, count), leader, decision)
+        let deciding = if has_changed { ALIVE_SET } else { BROKER_SET };
+        Self { deciding, ..Self::ending_with(group, (partition, count), leader, stage) }
     }
 
     /// `words` say which broker leads the partition.
     pub fn of_partition(
         group: &str,
+        partition: (u32, u32),
+        leader: Option<&str>,
+        words: Message,
+    ) -> Self {
+        Self::ending_with(group, partition, leader, Stage::new(words))
+    }
+
+    fn ending_with(
+        group: &str,
         (partition, count): (u32, u32),
         leader: Option<&str>,
-        (words, colour): (Message, Colour),
+        last: Stage,
     ) -> Self {
         let hash = java_hash_code(group);
         let sign = if hash < 0 { "-" } else { "" };
         let digits = grouped(hash.unsigned_abs().into());
         let code = Message::new(keys::FIGURE_HASH_CODE).with("hash", format!("{sign}{digits}"));
-        let selected = Message::new(keys::FIGURE_PARTITION_SELECTED).with("partition", partition);
-        let stages = vec![
-            Stage::new(keys::FIGURE_HASH_CODE_TITLE, code, Colour::DIM),
-            Stage {
-                arithmetic: Some(modulo(keys::FIGURE_PARTITION_MODULO, count, partition)),
-                ..Stage::new(keys::FIGURE_PARTITION_TITLE, selected, Colour::DIM)
-            },
-            Stage::new(
-                Message::new(keys::FIGURE_LEADER_TITLE).with("partition", partition),
-                words,
-                colour,
-            ),
-        ];
+        let arithmetic = modulo(keys::FIGURE_PARTITION_MODULO, count, partition);
+        let selected = Message::new(keys::FIGURE_PARTITION_SELECTED)
+            .with("partition", partition)
+            .with("arithmetic", vec![arithmetic.clone()]);
         Self {
             flavor: Flavor::Kafka,
             coordinator: leader.map(Arc::from),
             preferred: leader.map(Arc::from),
-            ..Self::new(group, stages)
+            arithmetic: Some(arithmetic),
+            ..Self::new(group, vec![Stage::new(code), Stage::new(selected), last])
         }
     }
 }

@@ -1,4 +1,4 @@
-//! The lookup that leads from a group id to a broker, in three stages.
+//! The lookup that leads from a group id to a broker, as the answers to three questions.
 
 mod draw;
 mod kaas;
@@ -11,22 +11,30 @@ use orrery_model::base::names::shown;
 use orrery_scenario::Flavor;
 
 pub use self::draw::{HEADING_HEIGHT, boxes_height};
-pub(crate) use self::draw::{ROW_WIDTH_MIN, boxes, draw_label};
+pub(crate) use self::draw::{ROW_WIDTH_MIN, boxes, heading_width};
 use crate::draw::Colour;
 use crate::keys;
+
+/// The indexes of the three stages. In Apache Kafka they are the hash code, the offsets partition and its leader.
+const PINS: usize = 0;
+const BROKER_SET: usize = 1;
+const ALIVE_SET: usize = 2;
 
 /// The stages of one group's lookup.
 #[derive(Clone, Debug)]
 pub struct Route {
     flavor: Flavor,
     pub(super) group: Arc<str>,
-    stages: Vec<Stage>,
+    /// The answer to each of the [`questions`].
+    pub(super) stages: Vec<Stage>,
+    /// The index of the stage that has chosen the broker.
+    pub(super) deciding: usize,
     /// The broker that the group's clients are sent to.
     pub(super) coordinator: Option<Arc<str>>,
-    /// Whether a pin decides.
-    pub(super) is_pinned: bool,
     /// The broker that has the slot or the partition which the hash selects.
     pub(super) preferred: Option<Arc<str>>,
+    /// How the hash selects that.
+    pub(super) arithmetic: Option<Message>,
     /// The route before the number of slots changed, if that has moved the group.
     pub(super) former: Option<Former>,
 }
@@ -39,47 +47,51 @@ pub(super) struct Former {
 }
 
 #[derive(Clone, Debug)]
-struct Stage {
-    title: Message,
-    /// The stage's result, in words.
-    words: Message,
-    /// Ever shorter forms of the words, for less room.
-    shorter: Vec<Message>,
-    arithmetic: Option<Message>,
-    /// The accent colour marks the stage that decides or has moved the group, and the faint one a stage that is bypassed.
-    colour: Colour,
+pub(super) struct Stage {
+    pub(super) words: Message,
+    /// Whether it leaves the group without a coordinator that answers.
+    is_problem: bool,
 }
 
 impl Stage {
-    fn new(title: impl Into<Message>, words: impl Into<Message>, colour: Colour) -> Self {
-        Self {
-            title: title.into(),
-            words: words.into(),
-            shorter: Vec::new(),
-            arithmetic: None,
-            colour,
-        }
+    fn new(words: impl Into<Message>) -> Self {
+        Self { words: words.into(), is_problem: false }
+    }
+
+    fn problem(words: impl Into<Message>) -> Self {
+        Self { is_problem: true, ..Self::new(words) }
+    }
+
+    pub(super) const fn colour(&self) -> Colour {
+        if self.is_problem { Colour::ERROR } else { Colour::DIM }
+    }
+}
+
+/// The title and the question of each stage.
+pub(crate) const fn questions(flavor: Flavor) -> [(Key, Key); 3] {
+    match flavor {
+        Flavor::Kaas => [
+            (keys::FIGURE_PINS, keys::FIGURE_PINS_QUESTION),
+            (keys::FIGURE_BROKER_SET, keys::FIGURE_BROKER_SET_QUESTION),
+            (keys::FIGURE_ALIVE_SET, keys::FIGURE_ALIVE_SET_QUESTION),
+        ],
+        Flavor::Kafka => [
+            (keys::FIGURE_HASH_CODE_TITLE, keys::FIGURE_HASH_CODE_QUESTION),
+            (keys::FIGURE_PARTITION_TITLE, keys::FIGURE_PARTITION_QUESTION),
+            (keys::FIGURE_LEADER_TITLE, keys::FIGURE_LEADER_QUESTION),
+        ],
     }
 }
 
 impl Route {
     /// The route of a kaas group while no broker has loaded an assignment.
     pub(super) fn without_assignment(group: &str) -> Self {
-        let words = keys::FIGURE_NO_ASSIGNMENT;
-        let stage = Stage::new(keys::FIGURE_PINS, words, Colour::ERROR);
-        Self::new(group, vec![stage])
+        Self::new(group, vec![Stage::problem(keys::FIGURE_NO_ASSIGNMENT)])
     }
 
-    /// Whether the stage with this index only passes the group on.
-    pub(super) fn passes(&self, stage: usize) -> bool {
-        self.stages
-            .get(stage)
-            .is_some_and(|stage| stage.colour == Colour::DIM && stage.arithmetic.is_none())
-    }
-
-    /// The arithmetic with which the stage with this index decides.
-    pub(super) fn arithmetic(&self, stage: usize) -> Option<Message> {
-        self.stages.get(stage)?.arithmetic.clone()
+    /// Whether a pin decides.
+    pub(super) const fn is_pinned(&self) -> bool {
+        self.deciding == PINS
     }
 
     fn new(group: &str, stages: Vec<Stage>) -> Self {
@@ -87,9 +99,10 @@ impl Route {
             flavor: Flavor::Kaas,
             group: group.into(),
             stages,
+            deciding: BROKER_SET,
             coordinator: None,
-            is_pinned: false,
             preferred: None,
+            arithmetic: None,
             former: None,
         }
     }

@@ -56,7 +56,7 @@ fn the_route_explains_a_slot_that_is_not_the_node_id() {
     assert_ne!(**broker, format!("kaas-{slot}"));
     assert_says(
         &draw(&session, "search"),
-        &[&format!("Slot {slot} is {broker}: ids sort as text")],
+        &[&format!("{broker} (hash mod 13 = {slot}; ids sort as text).")],
     );
 }
 
@@ -86,48 +86,28 @@ fn compared_runs_draw_a_group_at_one_size() {
 }
 
 #[test]
-fn the_file_says_how_many_pins_the_controller_has_added() {
-    let says_so = |session: &Session| {
-        let texts = texts(&draw(session, "search"));
-        texts.into_iter().find(|text| text.contains("The controller has"))
-    };
-    assert_eq!(
-        says_so(&example([kill()])).as_deref(),
-        Some("version 2, on the shared volume. The controller has pinned 6 groups.")
-    );
-    let pin = |group: &str| Edit::Pin { groups: vec![group.into()], broker: Some("kaas-0".into()) };
-    let count =
-        |edits: Vec<Edit>| Some(says_so(&example(edits))?.split("volume. ").last()?.to_owned());
-    assert_eq!(count(vec![pin("search")]), None);
-    // The controller has pinned orders to kaas-2, and search not at all.
-    assert_eq!(
-        count(vec![kill(), pin("search")]).as_deref(),
-        Some("The controller has set 6 of its 7 pins.")
-    );
-    assert_eq!(
-        count(vec![kill(), pin("orders")]).as_deref(),
-        Some("The controller has set 5 of its 6 pins.")
-    );
-    assert_eq!(
-        count(vec![Edit::RollingRestart]).as_deref(),
-        Some("The controller has pinned 10 groups.")
-    );
+fn the_frame_asks_the_same_questions_and_emphasises_the_row_that_decides() {
+    let pin = Edit::Pin { groups: vec!["search".into()], broker: Some("kaas-0".into()) };
+    for (edits, deciding) in
+        [(vec![], "Broker set"), (vec![kill()], "Alive set"), (vec![pin], "Pins")]
+    {
+        let figure = draw(&example(edits), "search");
+        assert_says(&figure, &["Is it pinned?", "What does it hash to?", "Is that broker alive?"]);
+        let titles = elements(&figure)
+            .into_iter()
+            .filter(|own| ["Pins", "Broker set", "Alive set"].contains(&&*own.text));
+        let emphasised = titles.filter(|title| attribute(title, "fill") == "#3544c4");
+        assert_eq!(Vec::from_iter(emphasised.map(|title| title.text)), [deciding]);
+    }
 }
 
 #[test]
-fn a_crash_draws_the_fallback_and_a_trail_to_the_new_coordinator() {
+fn a_crash_draws_the_fallback_and_the_origin_of_each_moved_group() {
     let figure = draw(&example([kill()]), "search");
-    assert_says(
-        &figure,
-        &[
-            "hash mod 3 = 1",
-            "kaas-1 is dead, and 2 brokers are alive; slot 1 mod 2 picks the second, kaas-2",
-            "fallback",
-        ],
-    );
+    assert_says(&figure, &["hash mod 3 = 1", "Its 4 groups moved to kaas-2", "fallback"]);
     assert_eq!(
-        ["trail", "route-hash", "route-fallback", "route-pin"].map(|class| count(&figure, class)),
-        [1, 1, 1, 0]
+        ["origin", "route-hash", "route-fallback", "route-pin"].map(|class| count(&figure, class)),
+        [4, 1, 1, 0]
     );
 }
 
@@ -136,13 +116,10 @@ fn a_pin_bypasses_the_hash_until_its_broker_dies() {
     let pinned =
         example([Edit::Pin { groups: vec!["search".into()], broker: Some("kaas-2".into()) }]);
     let figure = draw(&pinned, "search");
-    assert_says(
-        &figure,
-        &["A new pin moved it to kaas-2", "Skipped. Its hash would select kaas-1"],
-    );
+    assert_says(&figure, &["Yes, to kaas-2.", "pinned here"]);
     assert_eq!(["route-pin", "route-hash"].map(|class| count(&figure, class)), [1, 0]);
     let lost = draw(&edited(&pinned, [Edit::Kill("kaas-2".into())]), "search");
-    assert_says(&lost, &["Was pinned to kaas-2, but that pin was removed", "from kaas-2, by hash"]);
+    assert_says(&lost, &["No. The controller has removed its pin to kaas-2.", "from kaas-2"]);
 }
 
 #[test]
@@ -150,7 +127,7 @@ fn kafka_routes_by_offsets_partition() {
     let session = example([]).show(Systems::Kafka).unwrap().finish().unwrap();
     assert_says(
         &draw(&session, "search"),
-        &["The group id hashes to -906,336,856", "|hash| mod 50 = 6", "no. 6 and 16 more"],
+        &["The group id hashes to -906,336,856.", "|hash| mod 50 = 6", "no. 6 and 16 more"],
     );
 }
 
@@ -160,7 +137,10 @@ fn copies_stay_without_the_sweep_and_a_late_broker_is_a_second_owner() {
     let notes = |session: &Session, note: &str| {
         texts(&draw(session, "search")).iter().filter(|text| *text == note).count()
     };
-    assert_eq!(notes(&example([drain.clone()]), "4 moved to kaas-2"), 1);
+    assert_eq!(
+        notes(&example([drain.clone()]), "Swept 4 former groups, but still has their offsets"),
+        1
+    );
     let unswept = example([rule("sweep", "none"), drain.clone()]);
     assert_eq!(notes(&unswept, "4 stale groups in memory"), 1);
     let late =
@@ -173,7 +153,7 @@ fn copies_stay_without_the_sweep_and_a_late_broker_is_a_second_owner() {
 fn pins_are_called_a_record_of_the_hash_only_if_they_agree_with_it() {
     let says = |session: Session| {
         let texts = crate::drawing::Drawing::of(&draw(&session, "analytics")).texts;
-        texts.iter().any(|text| text.contains("only after the hash had decided"))
+        texts.iter().any(|text| text.contains("It had no pin when it moved"))
     };
     assert!(says(example([Edit::AddBroker(None)])));
     assert!(!says(example([rule("firstEntry", "rendezvous"), Edit::AddBroker(None)])));
@@ -255,9 +235,9 @@ fn many_brokers_and_groups_have_one_count_and_name_the_origin() {
         Edit::Kill("kaas-7".into()),
     ]);
     let (figure, moved) = (draw(&session, "app-1"), session.primary().scene().moved);
-    assert_says(&figure, &["from kaas-7, by fallback", &format!("{moved} moved away")]);
+    assert_says(&figure, &["from kaas-7", &format!("{moved} moved away")]);
     assert!(moved > 5 && count(&figure, "moved") > 3);
-    assert_eq!(["count", "trail"].map(|class| count(&figure, class)), [12, 0]);
+    assert_eq!(count(&figure, "count"), 12);
 }
 
 #[test]
@@ -303,7 +283,7 @@ fn user_text_stays_text() {
         .filter_map(|tag| tag.trim_start_matches('/').split([' ', '>']).next())
         .collect();
     let allowed = ["defs", "desc", "g", "path", "pattern", "rect", "svg", "text", "title", "tspan"];
-    assert_eq!(Vec::from_iter(tags), allowed);
+    assert!(tags.contains("text") && tags.is_subset(&allowed.into()), "{tags:?}");
     assert!(
         svg.contains("&lt;script&gt;a&amp;b") && !svg.contains(['\u{1}', '\u{ffff}', '\u{202e}'])
     );

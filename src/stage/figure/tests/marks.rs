@@ -37,9 +37,9 @@ fn rows(figure: &Figure) -> impl Iterator<Item = (usize, bool, &Figure)> {
     })
 }
 
-/// All shapes of a row but its ground, its name and the word beside the sweep's symbol.
+/// All shapes of a row but its ground, its name, its origin and the word beside the sweep's symbol.
 fn marks(row: &Figure) -> usize {
-    row.shapes.len() - 2 - count(row, "sweep-word")
+    row.shapes.len() - 2 - count(row, "origin") - count(row, "sweep-word")
 }
 
 #[test]

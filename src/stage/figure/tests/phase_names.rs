@@ -119,7 +119,22 @@ fn the_exchanges_of_a_phase_have_their_words_only_on_request() {
 #[test]
 fn a_load_that_moves_nothing_says_so() {
     let edits = [kill("kaas-1"), Edit::Start("kaas-1".into()), Edit::AddBroker(None)];
-    let last = after(&example(), edits).story().lines.pop().unwrap();
-    assert_eq!(last.title.text(), "Brokers load v4: none moved");
-    assert!(last.caption.unwrap().text().ends_with("Every group keeps its coordinator."));
+    let mut session = after(&example(), edits);
+    let last = session.story().lines.pop().unwrap();
+    assert_eq!(
+        (last.title.text().as_str(), last.caption),
+        ("Brokers load the file, and no group moves", None)
+    );
+    session.seek_position(last.target);
+    assert!(
+        session
+            .story()
+            .lines
+            .pop()
+            .unwrap()
+            .caption
+            .unwrap()
+            .text()
+            .ends_with("Every group keeps its coordinator.")
+    );
 }

@@ -15,7 +15,7 @@ use crate::support::*;
 
 const HASH: Phrase = "{text}hash{text} mod {n} = {n}";
 const DEPARTURES: [Phrase; 3] =
-    ["{n} swept from {text}", "{n} moved to {text}", "{n} stale groups in {text}"];
+    ["Swept {n} {text}", "Its {n} groups moved {text}", "{n} stale groups in {text}"];
 const MOVED: Phrase = "{text}: {n} moved";
 const NONE_MOVED: Phrase = "{text}: none moved";
 
@@ -43,20 +43,18 @@ fn a_scale_out_writes_before_it_moves_and_names_the_divisor() {
     assert_says(
         &loaded,
         &[
-            "It was pinned only after the hash had decided",
-            "The hash decided: slot 3. With 3 brokers it chose kaas-0",
+            "It had no pin when it moved. The controller has added one since.",
             "hash mod 4 = 3",
-            "was mod 3 = 0",
-            "4 pins",
+            "before: mod 3 = 0",
             "loads",
             "2 stale groups in memory",
         ],
     );
     assert_eq!(["route-hash", "route-pin"].map(|class| count(&loaded, class)), [1, 0]);
     let swept = draw(&at_phase(&session, PhaseKind::Sweep), "analytics");
-    assert_says(&swept, &["2 swept from memory"]);
+    assert_says(&swept, &["Swept 2 former groups, but still has their offsets"]);
     let pinned = after(&example(), [pin("email", Some("kaas-1")), Edit::AddBroker(None)]);
-    assert_says(&draw(&pinned, "email"), &["stayed, held by a pin"]);
+    assert_says(&draw(&pinned, "email"), &["Yes, to kaas-1.", "pinned here"]);
 }
 
 /// The broker above whose card the arrow with this class ends.
@@ -168,12 +166,14 @@ fn the_headline_the_strip_and_the_figure_count_the_same_moves() {
         // A manual sweep drops the copies of groups that an earlier action has moved.
         let gone = match outcome.action {
             orrery_session::ActionKind::Sweep => before.primary().scene().stale_copies,
-            // At rest, a card counts the groups that it has swept, and if it has become empty those that have left it.
+            // At rest, a card counts the groups that it has swept, or else, if it has become empty, those that have left it.
             _ => {
                 let is_counted = |group: &&SceneGroup| {
                     group.moved_from.as_ref().is_some_and(|from| {
                         group.stale_on.contains(from)
-                            || scene.broker(from).is_none_or(|broker| broker.groups.is_empty())
+                            || scene.broker(from).is_none_or(|broker| {
+                                broker.groups.is_empty() && broker.swept.is_empty()
+                            })
                     })
                 };
                 let swept = scene.brokers.iter().map(|broker| broker.swept.len());

@@ -20,53 +20,48 @@ fn says(session: &Session, words: &str) -> bool {
     texts.iter().any(|text| text.contains(words))
 }
 
+fn reason(session: &Session) -> String {
+    session.headline(None).unwrap().answer.reason.unwrap().text()
+}
+
 #[test]
 fn after_a_scaling_either_the_hash_or_a_pin_has_decided() {
     let by_hash = after(&example(), [Edit::AddBroker(None)]);
-    assert!(says(&by_hash, "The hash decided: slot 0") && says(&by_hash, "from kaas-1, by hash"));
-    assert!(!says(&by_hash, "pin decides"));
+    assert!(reason(&by_hash).starts_with("The hash now chooses among 4 brokers instead of 3"));
+    assert!(says(&by_hash, "hash mod 4 = 0") && !says(&by_hash, "pinned here"));
 
     let by_pin = after(&returned(), [Edit::AddBroker(None)]);
-    assert_says(&draw(&by_pin, "billing"), &["pin decides", "stayed, held by a pin"]);
-    assert!(!says(&by_pin, "by hash"));
-
-    let removed = after(&returned(), [Edit::RemoveBroker("kaas-1".into())]);
-    assert!(says(&removed, "from kaas-1, by hash"));
-    let rule = Edit::SetRule { rule: "firstEntry".into(), variant: "rendezvous".into() };
-    assert!(says(&after(&example(), [rule, Edit::AddBroker(None)]), "by pin"));
+    assert_says(&draw(&by_pin, "billing"), &["pinned here"]);
+    assert!(!says(&by_pin, "hash mod"));
 }
 
-/// The headings of the cards that name a move.
+/// What the chips say about their origins.
 fn arrivals(session: &Session) -> Vec<String> {
-    let texts = Drawing::of(&draw(session, "billing")).texts;
-    Vec::from_iter(texts.into_iter().filter(|text| text.starts_with("from ")))
+    Vec::from_iter(
+        Drawing::of(&draw(session, "billing")).of_class("origin").map(|origin| origin.text.clone()),
+    )
 }
 
 #[test]
-fn a_card_says_what_decided_when_the_group_moved() {
-    let twice = after(&example(), [Edit::AddBroker(None), Edit::AddBroker(None)]);
-    assert_eq!(arrivals(&twice), [1, 2, 0, 0, 2].map(|from| format!("from kaas-{from}, by hash")));
-    assert!(says(&twice, "Moved by hash, and then pinned to kaas-0"));
-    let killed = after(&example(), [kill("kaas-1")]);
-    assert_eq!(arrivals(&killed), ["from kaas-1, by fallback"]);
+fn a_chip_says_where_its_group_came_from() {
+    let added = after(&example(), [Edit::AddBroker(None)]);
+    assert_eq!(arrivals(&added), [1, 1, 2, 0, 0, 0, 2, 2].map(|from| format!("from kaas-{from}")));
     let kafka = after(&shown(&example(), Systems::Kafka), [kill("kaas-2")]);
-    let headings = BTreeSet::from_iter(arrivals(&kafka));
-    assert_eq!(Vec::from_iter(headings), ["from broker-2"]);
+    assert_eq!(Vec::from_iter(BTreeSet::from_iter(arrivals(&kafka))), ["from broker-2"]);
 }
 
 #[test]
-fn the_alive_set_says_the_rule_of_the_fallback() {
-    let by_id = after(&example(), [rule("fallback", "by-id"), kill("kaas-1")]);
-    assert!(says(&by_id, "2 brokers are alive; its hash mod 2 picks the "));
-    let last = after(&example(), [kill("kaas-1"), kill("kaas-2")]);
-    assert!(says(&last, "1 broker is alive; slot 1 mod 1 picks the first, kaas-0"));
-}
-
-#[test]
-fn the_heading_counts_the_pins_of_the_user_too() {
-    let session = after(&returned(), [pin("billing", Some("kaas-0"))]);
-    assert!(says(&session, "The controller has set 9 of its 10 pins."));
-    assert!(says(&session, "from kaas-1, by pin"));
+fn the_reason_names_what_has_decided_a_move() {
+    let killed = reason(&after(&example(), [kill("kaas-1")]));
+    assert!(
+        killed.starts_with("The hash still selects kaas-1. It is dead")
+            && killed.contains("the same fallback"),
+        "{killed}"
+    );
+    let spread = reason(&after(&example(), [rule("fallback", "by-id"), kill("kaas-1")]));
+    assert!(spread.contains("fallback") && !spread.contains("the same fallback"), "{spread}");
+    assert!(reason(&returned()).starts_with("The hash selects kaas-1, which is alive again"));
+    assert!(reason(&after(&returned(), [pin("billing", Some("kaas-0"))])).starts_with("A pin"));
 }
 
 #[test]

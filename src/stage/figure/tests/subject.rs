@@ -1,5 +1,8 @@
 //! The story, the route and the chart of one action have one group, one stretch of time and one measure.
 
+use crate::charts::attribute;
+use orrery_figure::chart as ownership;
+use orrery_measure::ownership::{Ownership, Workload};
 use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_figure::cluster::{self, ClusterOptions, ClusterState, Density};
@@ -52,15 +55,16 @@ fn the_counts_of_a_card_include_the_groups_that_the_filter_hides() {
     let killed = after(&example(), [kill("kaas-1")]);
     assert_eq!(
         filtered_texts(&killed, "search", &["hidden", "moved to"]),
-        ["3 hidden by the filter", "4 moved to kaas-2", "6 hidden by the filter"]
+        ["3 hidden by the filter", "Its 4 groups moved to kaas-2", "6 hidden by the filter"]
     );
     let mut sweeping = after(&example(), [Edit::AddBroker(None)]);
     let mut phases = sweeping.phases().iter();
     let sweep = phases.position(|phase| phase.kind == PhaseKind::Sweep);
     sweeping.seek_phase(sweep.unwrap());
+    // A card has one line, and the filter comes before the sweep.
     assert_eq!(
-        filtered_texts(&sweeping, "billing", &["swept", "moved to"]),
-        [3, 2, 3].map(|count| format!("{count} swept from memory"))
+        filtered_texts(&sweeping, "billing", &["Swept", "hidden"]),
+        [2, 2, 1, 4].map(|count| format!("{count} hidden by the filter"))
     );
 }
 
@@ -75,17 +79,46 @@ fn the_heading_says_whose_route_it_is_even_if_the_name_is_cut() {
             ..ClusterOptions::new(frame(width, 620, Locale::English), run.scene())
         };
         let texts = Drawing::of(&cluster::draw(&ClusterState::of_run(run), options)).texts;
-        assert!(texts.iter().any(|text| text == "Route of"), "{width}");
+        assert!(texts.iter().any(|text| text == "finds its coordinator"), "{width}");
     }
 }
 
 #[test]
-fn a_bar_names_one_move_once() {
+fn a_bar_has_the_states_of_consumers_and_no_colour_of_a_move() {
     let session = after(&example(), [Edit::AddBroker(None)]);
     let drawn = chart(&session, frame(1024, 160, Locale::English), "billing");
-    let mut texts = Drawing::of(&drawn.figure).texts;
-    texts.retain(|text| text.starts_with("moved") || text == "resumed");
-    assert_eq!(texts, ["moved; commits fail", "resumed"]);
+    let drawing = Drawing::of(&drawn.figure);
+    let bars = drawing.texts.iter().skip_while(|text| *text != "8 moved groups");
+    assert_eq!(
+        Vec::from_iter(bars),
+        [
+            "8 moved groups",
+            "reading",
+            "commits fail: 3 s",
+            "no consumer: 3 s",
+            "reading",
+            "2 other groups",
+            "reading"
+        ]
+    );
+    assert!(drawing.elements.iter().all(|element| attribute(element, "fill") != "#fbe3f3"));
+}
+
+#[test]
+fn the_chart_of_a_group_begins_just_before_its_action() {
+    let session = after(&example(), [consumer("billing-2", Command::Crash)]);
+    let (history, workload) =
+        (Ownership::of(session.primary().playback(), "billing"), Workload::default());
+    let track = ownership::Track::new("billing".into(), history.into(), workload)
+        .since(session.first_action());
+    let chart = ownership::draw(frame(900, 280, Locale::English), &[track], workload);
+    let (at, drawing) = (session.stretch().start, Drawing::of(&chart.figure));
+    assert!((at - 8_000..at).contains(&chart.scale().time.start));
+    assert_eq!(
+        Vec::from_iter(drawing.of_class("tick").map(|tick| &*tick.text)),
+        ["Crash billing-2", "+44 s"]
+    );
+    assert_eq!(drawing.count("break"), 0);
 }
 
 const WIDE: Frame = frame(16_000, 0, Locale::English);
@@ -161,7 +194,13 @@ fn the_story_the_route_and_the_bars_agree_on_a_generated_action() {
                 .all(|own| own.text().ends_with(&format!(" in {routed})"))),
             "{place}"
         );
-        assert!(texts.iter().any(|text| text.contains(&routed)), "{place}");
+        let moved = run.scene().moved;
+        let counted = texts
+            .iter()
+            .filter_map(|text| text.split_once(" moved groups")?.0.parse::<usize>().ok());
+        let named =
+            texts.iter().filter(|text| run.scene().group(text).is_some_and(|group| group.moved));
+        assert_eq!(counted.sum::<usize>() + named.count(), moved, "{place}");
 
         let cards = figure.parts.iter().filter(|part| matches!(part.subject, Subject::Broker(_)));
         let rows = cards.clone().flat_map(|card| &card.parts);
@@ -305,7 +344,7 @@ fn a_dot_is_marked_like_a_named_row() {
 fn the_chart_of_a_plan_leaves_out_an_earlier_restart_and_marks_only_the_moves_of_kaas() {
     let before = after(&shown(&example(), Systems::Both), [Edit::RollingRestart]);
     let planned = after(&before, [Edit::RollingRestart]);
-    for (run, marks) in planned.runs().iter().zip([6, 0]) {
+    for (run, marks) in planned.runs().iter().zip([20, 0]) {
         let figure =
             placement::history(WIDE, &[Track::of_planned(None, &before, &planned, run)], None);
         assert!(figure.description.contains(" 20 moves"), "{}", figure.description);

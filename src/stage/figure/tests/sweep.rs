@@ -3,7 +3,7 @@
 use orrery_figure::{Figure, Subject};
 use orrery_session::PhaseKind;
 
-use crate::drawing::{Drawing, assert_says, count};
+use crate::drawing::{Drawing, assert_says, count, text};
 use crate::figures::draw;
 use crate::support::*;
 
@@ -25,18 +25,11 @@ fn rows(figure: &Figure, broker: usize, class: &str) -> Vec<String> {
 fn a_sweep_keeps_or_drops_each_group_in_memory_and_leaves_a_count() {
     let returned = [kill("kaas-1"), Edit::Start("kaas-1".into())];
     let cases = [
-        (vec![pin("billing", Some("kaas-0"))], 1, "checkout fraud-check search", "billing", 1),
-        (
-            vec![Edit::AddBroker(None)],
-            1,
-            "checkout search",
-            "billing fraud-check",
-            // The arrows of its five ways would cross.
-            0,
-        ),
-        (returned.into(), 2, "inventory orders shipping", "billing checkout fraud-check search", 1),
+        (vec![pin("billing", Some("kaas-0"))], 1, "checkout fraud-check search", "billing"),
+        (vec![Edit::AddBroker(None)], 1, "checkout search", "billing fraud-check"),
+        (returned.into(), 2, "inventory orders shipping", "billing checkout fraud-check search"),
     ];
-    for (edits, broker, kept, dropped, trails) in cases {
+    for (edits, broker, kept, dropped) in cases {
         let session = after(&example(), edits);
         let during = draw(&at_sweep(&session), "billing");
         let fates =
@@ -45,9 +38,13 @@ fn a_sweep_keeps_or_drops_each_group_in_memory_and_leaves_a_count() {
 
         let at_rest = draw(&session, "billing");
         assert_eq!(count(&at_rest, "sweep-dropped"), 0);
-        let trace = format!("{} swept from memory", dropped.split(' ').count());
-        assert_says(&at_rest, &[&trace]);
-        assert_eq!(count(&at_rest, "trail"), trails);
+        let card = at_rest.parts.iter().find(|part| part.subject == Subject::Broker(broker));
+        let feet = Vec::from_iter(Drawing::of(card.unwrap()).of_class("foot").map(text));
+        let start = format!("Swept {} former group", dropped.split(' ').count());
+        assert!(
+            matches!(&feet[..], [only] if only.starts_with(&start) && only.ends_with("offsets")),
+            "{feet:?}"
+        );
     }
 }
 
@@ -70,7 +67,5 @@ fn a_faulty_sweep_is_seen_to_leave_its_stale_groups() {
 #[test]
 fn a_pin_to_a_dead_broker_is_not_said_to_agree_with_the_hash() {
     let session = after(&example(), [kill("kaas-1"), pin("billing", Some("kaas-1"))]);
-    let texts = Drawing::of(&draw(&session, "billing")).texts;
-    assert!(texts.contains(&"Skipped. The fallback would be kaas-2".to_owned()));
-    assert!(!texts.iter().any(|text| text.contains("would select")));
+    assert_says(&draw(&session, "billing"), &["Yes, to kaas-1, which is dead.", "cannot commit"]);
 }

@@ -10,7 +10,7 @@ use orrery_model::base::duration::{self, Clock};
 use orrery_model::base::messages::Message;
 use orrery_model::base::sort::Sort;
 use orrery_model::base::time::Millis;
-use orrery_session::{Phase, PhaseKind, Position, Session};
+use orrery_session::{Phase, PhaseKind, Position, Session, told_time};
 
 use crate::draw::{Area, Colour, LABEL_GAP, Line, Shape, Text, px, scaled, slots};
 use crate::{Figure, Frame, keys};
@@ -38,6 +38,9 @@ const DAY_MS: Millis = 86_400_000;
 const BREAK_MARGIN_DIVISOR: u64 = 16;
 const BREAK_MARGIN_MS_MIN: Millis = 1_000;
 const FADE_OPACITY: u8 = 55;
+/// A chart begins this part of its events' duration before the first.
+const LEAD_DIVISOR: Millis = 7;
+const LEAD_MS_MIN: Millis = 500;
 
 /// Maps virtual time to x positions.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -202,16 +205,26 @@ impl TimeScale {
         figure.shapes.extend(if is_crowded { draw(true).1 } else { axis }.shapes);
     }
 
-    /// Labels the breaks and these instants. An instant is left out if one before it in the list has its room.
-    pub(crate) fn draw_instants(
+    /// Labels the breaks, an action, and the later `instants` with their times since. An instant is left out if one
+    /// before it in the list has its room.
+    pub(crate) fn draw_since(
         &self,
         frame: Frame,
         top: i32,
-        instants: impl Iterator<Item = (Millis, Text)>,
+        (start, action): (Millis, &Message),
+        instants: impl Iterator<Item = Millis>,
         figure: &mut Figure,
     ) {
         let mut taken = self.label_breaks(frame, top, false, figure);
-        for (at, text) in instants {
+        let name =
+            Text::new(frame.say(action.clone())).wrap(2 * self.x(start).min(frame.width / 4), 1);
+        let later = instants.filter(|at| *at > start);
+        let later =
+            later.map(|at| (at, Text::new(format!("+{}", frame.say(told_time(at - start))))));
+        let mut ticks = Vec::from_iter([(start, name)].into_iter().chain(later));
+        // Rounded times may be equal.
+        ticks.dedup_by(|later, first| later.1 == first.1);
+        for (at, text) in ticks {
             draw_tick(frame, (self.x(at), top), text, &mut taken, figure);
         }
     }
@@ -347,6 +360,11 @@ pub(crate) fn labels(chart: &Figure) -> Vec<Area> {
     let mut areas = Vec::from_iter(chart.all_shapes().into_iter().filter_map(Shape::text_area));
     areas.order_by_key(|area| area.y);
     areas
+}
+
+/// Where the chart of the events in this time begins.
+pub(crate) fn lead_in(events: Range<Millis>) -> Millis {
+    events.start.saturating_sub((length(&events) / LEAD_DIVISOR).max(LEAD_MS_MIN))
 }
 
 pub(crate) const fn length(time: &Range<Millis>) -> Millis {

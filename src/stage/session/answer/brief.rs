@@ -1,15 +1,16 @@
 //! The short form of an answer, which the page shows first: the action, a conclusion and at most
 //! two costs.
 
+use super::words::count;
 use orrery_measure::narrator::{Narration, describe_pauses};
 
 use orrery_measure::answer::{Costs, Metric, Tone};
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::shown;
 
+use super::explanation::Explanation;
 use super::limit::{Limit, NAMES_MAX, risk};
 use super::run_summary::RunSummary;
-use super::words::count;
 use crate::keys;
 
 const COSTS_MAX: usize = 2;
@@ -23,11 +24,13 @@ pub struct Brief {
     pub conclusion: Message,
     /// Whether the conclusion may begin with a name, whose case must not change.
     pub starts_with_name: bool,
+    /// Why groups have moved, in place of the answer's reason, and the rest of that reason for the notes.
+    pub reason: Option<(Message, Message)>,
     /// The worst costs that the conclusion does not state.
     pub costs: Vec<MainCost>,
     /// A comparison has a small table instead, in which the systems stand side by side.
     pub differences: Costs,
-    /// How many groups can lose offsets, and then what this run did and what a loss takes.
+    /// How many groups can lose offsets, and then how, and that they have lost none.
     pub offsets_risk: Option<(Message, Option<Message>)>,
     /// The names of the groups that can lose offsets. If there are many, a note of the full answer
     /// lists them instead.
@@ -64,6 +67,7 @@ impl RunSummary {
         &self,
         mut narration: Narration,
         (action, placement): (Message, Option<Message>),
+        why_moved: Option<Explanation>,
         followed: Option<&Self>,
     ) -> Option<Brief> {
         let mut stated = narration.finding.map(|finding| finding.metric);
@@ -80,6 +84,7 @@ impl RunSummary {
                 Some(Metric::GroupsWithLostOffsets | Metric::Skipped)
             ) || stated == Some(Metric::FailedConsumers)
                 && self.harms.stopped.is_empty(),
+            reason: why_moved.map(|why| (self.say(why), self.say(Explanation::MovesRebalance))),
             costs: self.main_costs(&narration.rows, stated, followed),
             differences: Costs::default(),
             offsets_risk: self.brief_offsets_risk(),
@@ -120,9 +125,10 @@ impl RunSummary {
     }
 
     pub(super) fn brief_offsets_risk(&self) -> Option<(Message, Option<Message>)> {
-        let not_lost = match self.needs_stale_cache() {
-            true => keys::BRIEF_NOT_LOST_STALE,
-            false => keys::BRIEF_NOT_LOST,
+        let cause = match self.needs_stale_cache() {
+            _ if self.needs_replaced_pod => keys::BRIEF_RISK_POD,
+            true => keys::BRIEF_RISK_STALE,
+            false => keys::BRIEF_RISK_UNREAD,
         };
         // Offsets that cannot be stored or loaded are lost in any order of requests.
         let is_race = self.unstorable_offsets().is_none();
@@ -130,10 +136,8 @@ impl RunSummary {
             (
                 risk(keys::BRIEF_OFFSETS_RISK, &self.exposed, self.design),
                 is_race.then(|| {
-                    let moves = self.needs_replaced_pod.then(|| keys::BRIEF_POD_LEAVES.into());
-                    moves
-                        .into_iter()
-                        .fold(count(not_lost, self.exposed.len()), orrery_measure::answer::then)
+                    count(keys::BRIEF_NOT_LOST, self.exposed.len())
+                        .with("cause", vec![cause.into()])
                 }),
             )
         })

@@ -4,6 +4,7 @@ use orrery_measure::answer::{Answer, Costs, Metric, Side, Tone, Worse, sentence,
 use orrery_measure::experiment::{Column, HARMS, Table, rest};
 use orrery_measure::narrator::{Finding, Narration, narrate};
 use orrery_model::base::messages::Message;
+use orrery_model::base::sort::Sort;
 use orrery_model::protocol::design::{DesignRule, Topic, find_rule, topic_of};
 use orrery_scenario::{Flavor, variant_name};
 
@@ -129,16 +130,16 @@ impl Session {
         let differing = narration.rows.iter().take(narration.differing);
         let rows = differing
             .filter_map(|metric| answer.costs.rows.iter().find(|row| row.metric == *metric));
+        let mut rows = Vec::from_iter(rows.take(BRIEF_ROWS_MAX).cloned());
+        // Failed commits weigh least, so the rows that decide the conclusion come before them.
+        rows.order_by_key(|row| row.metric == Metric::LongestOutage);
         let brief = narration.effects(all_down(&runs)).map(|conclusion| Brief {
+            reason: None,
             action: kaas.subject.clone(),
             conclusion,
             starts_with_name: all_down(&runs).is_none() && answer.worse != Some(Worse::Unknown),
             costs: Vec::new(),
-            differences: Costs {
-                columns: answer.costs.columns.clone(),
-                rows: rows.take(BRIEF_ROWS_MAX).cloned().collect(),
-                ..Costs::default()
-            },
+            differences: Costs { columns: answer.costs.columns.clone(), rows, ..Costs::default() },
             offsets_risk: kaas.brief_offsets_risk(),
             exposed_names: kaas.exposed_names(),
             limits: limits(&runs, &|limit| !limit.is_offsets_risk()),

@@ -1,5 +1,6 @@
 //! The facts that explain an outcome, and the sentence for each.
 
+use orrery_model::kaas::assignment::Health;
 use std::sync::Arc;
 
 use orrery_measure::answer::then;
@@ -131,7 +132,21 @@ pub(super) enum Explanation {
     BrokersStayEmpty(Vec<Arc<str>>, Box<Self>),
 
     // Why groups moved, and what they left behind.
-    Rehashed,
+    /// The number of brokers before and after some were added.
+    Rehashed(usize, usize),
+    /// The hash selects this broker, which has this health, and so the fallback has decided.
+    FellBack {
+        broker: Arc<str>,
+        health: Health,
+        /// Whether the fallback depends on the slot alone, and has sent several groups to one broker.
+        is_together: bool,
+    },
+    /// The hash selects this broker, which has started.
+    Returned(Arc<str>),
+    /// Pins have decided all moves, or else the hash and the fallback.
+    Placed {
+        by_pins: bool,
+    },
     RehashedEarly {
         brokers: usize,
     },
@@ -307,6 +322,15 @@ impl Explanation {
         Self::Both(self.into(), next.into())
     }
 
+    /// What remains without the rebalance that follows a move. `None` if it does not mention that.
+    pub(super) fn without_rebalance(&self) -> Option<Self> {
+        match self {
+            Self::Both(first, next) if **next == Self::MovesRebalance => Some(Self::clone(first)),
+            Self::Both(first, next) => Some(first.without_rebalance()?.and(Self::clone(next))),
+            _ => None,
+        }
+    }
+
     /// The fact that the others add to.
     pub(super) fn first(&self) -> &Self {
         match self {
@@ -460,7 +484,23 @@ impl Explanation {
             Self::BrokersStayEmpty(ids, why) => count(keys::OUTCOME_STAY_EMPTY, ids.len())
                 .with("brokers", brokers(&ids))
                 .with("reason", vec![why.message(flavor)]),
-            Self::Rehashed => keys::OUTCOME_REHASHED.into(),
+            Self::Rehashed(before, after) => {
+                count(keys::OUTCOME_REHASHED, after).with("before", u64_of(before))
+            }
+            Self::FellBack { broker, health, is_together } => {
+                let text = Message::new(keys::OUTCOME_FELL_BACK)
+                    .with("broker", shown(&broker))
+                    .with("health", health.as_str());
+                is_together
+                    .then(|| keys::OUTCOME_FELL_BACK_TOGETHER.into())
+                    .into_iter()
+                    .fold(text, then)
+            }
+            Self::Returned(broker) => {
+                Message::new(keys::OUTCOME_RETURNED).with("broker", shown(&broker))
+            }
+            Self::Placed { by_pins: true } => keys::OUTCOME_PLACED_BY_PINS.into(),
+            Self::Placed { by_pins: false } => keys::OUTCOME_PLACED_BY_HASH.into(),
             Self::RehashedEarly { brokers } => count(keys::OUTCOME_REHASHED_EARLY, brokers),
             Self::Shrunk { groups, brokers } => {
                 count(keys::OUTCOME_SHRUNK, groups).with("brokers", u64_of(brokers))

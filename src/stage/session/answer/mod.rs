@@ -40,6 +40,7 @@ use orrery_model::kaas::cluster::Loss;
 use orrery_model::protocol::design::Rules;
 use orrery_scenario::Flavor;
 
+use self::explanation::Explanation;
 use self::limit::Limit;
 use self::run_summary::RunSummary;
 use self::scope::{Extent, Scope};
@@ -126,8 +127,10 @@ impl Session {
                 } else {
                     let mut narration = all.narration(group);
                     let (subject, placement) = all.frame(&mut narration);
-                    let mut answer =
-                        all.explained(narration.answer(Some(subject.clone()), placement.clone()));
+                    let explanation = all.explain();
+                    let why_moved = explanation.0.as_ref().and_then(Explanation::without_rebalance);
+                    let answer = narration.answer(Some(subject.clone()), placement.clone());
+                    let mut answer = all.explained_by(explanation, answer);
                     if all.harms.disruption.is_some() && all.changes_brokers() {
                         answer.limits.push(keys::OUTCOME_LEADERS_OMITTED.into());
                     }
@@ -137,7 +140,11 @@ impl Session {
                     if let Some((id, own)) = followed.zip(own.as_ref()) {
                         add_group(&mut answer.costs, id, own, &all);
                     }
-                    (answer, all.brief(narration, (subject, placement), own.as_ref()), Vec::new())
+                    (
+                        answer,
+                        all.brief(narration, (subject, placement), why_moved, own.as_ref()),
+                        Vec::new(),
+                    )
                 }
             }
         };

@@ -21,7 +21,9 @@ impl Session {
             }
             all.push((action.at, self.told(action)));
             let phases = self.phases_of(index).iter();
-            all.extend(phases.filter_map(|phase| Some((phase.at, self.phase_sentence(phase)?))));
+            all.extend(
+                phases.filter_map(|phase| Some((phase.at, sentence(self.phase_sentence(phase)?)))),
+            );
         }
         let run = self.primary();
         let ends = run.events().iter().filter(|event| event.what == EventKind::ClientEnded);

@@ -1,5 +1,7 @@
 //! Selects the facts that explain an outcome.
 
+use orrery_model::base::cast::usize_of;
+use orrery_model::sim::Simulation;
 use std::sync::Arc;
 
 use orrery_model::base::messages::Message;
@@ -12,8 +14,9 @@ use super::chain::{Chain, commits, overruns};
 use super::explanation::{Explanation, Fault, Move, Origin, Reaction, Wait};
 use super::push_new;
 use super::run_summary::RunSummary;
-use crate::{ActionKind, Reason, Scene, SceneBroker};
+use crate::{ActionKind, Decider, Reason, Scene, SceneBroker};
 use orrery_measure::answer::Metric;
+use orrery_model::base::collect::Collect;
 
 impl RunSummary {
     /// The best explanation, and the others for the notes. A skipped action has no best one,
@@ -82,7 +85,11 @@ impl RunSummary {
                 cause,
                 Some(Explanation::Waited(Origin { fault: Fault::Move, .. }, Wait::Rebuild))
             );
-            let rehash = self.rehash().or_else(|| self.shrunk());
+            // An election or another cause of a pause is more important than where groups have gone.
+            let is_plain =
+                (is_rebuilt || cause.is_none() && worst.is_none()) && self.election().is_none();
+            let placed = || self.unpinned().or_else(|| self.placed()).filter(|_| is_plain);
+            let rehash = self.rehash().or_else(|| self.shrunk()).or_else(placed);
             let rehash = rehash.map(|why| match cause.take_if(|_| is_rebuilt) {
                 Some(_) => why.and(Explanation::MovesRebalance),
                 None => why,
@@ -134,7 +141,9 @@ impl RunSummary {
             return general.into_iter().chain(self.failure()).reduce(Explanation::and);
         }
         general.or_else(|| match harm {
-            Metric::UnservedGroups => self.no_move().or_else(|| unavailable(self.run.scene())),
+            Metric::UnservedGroups => (self.no_move())
+                .filter(|why| *why != Explanation::BrokerHadNoGroups)
+                .or_else(|| unavailable(self.run.scene())),
             Metric::Skipped => {
                 let group = disruption?.skipping.first()?;
                 self.unstorable_id(group).or_else(|| self.reset_to_end(group)).or_else(|| {
@@ -269,13 +278,41 @@ impl RunSummary {
         let cause = if effects.pins_added > 0 && over < self.outcome.brokers {
             Explanation::RehashedEarly { brokers: over }
         } else {
-            Explanation::Rehashed
+            Explanation::Rehashed(slots(self.run.before())?, slots(self.run.simulation())?)
         };
         let emptied = ids(self.run.scene(), |broker| broker.lost > 0 && broker.groups.is_empty());
         if emptied.is_empty() {
             return Some(cause);
         }
         Some(cause.and(Explanation::BrokersEmptied(emptied)))
+    }
+
+    /// Which part of kaas' lookup has chosen the brokers of the moved groups.
+    fn placed(&self) -> Option<Explanation> {
+        let scene = self.run.scene();
+        let moved = scene.groups.iter().filter(|group| group.moved);
+        let ways = moved.map(|group| {
+            Some((group.moved_by?, group.hash_selects()?, group.coordinator.as_deref()?))
+        });
+        let ways = Vec::from_iter(ways.collect::<Option<Vec<_>>>()?.into_iter().into_set());
+        let (decider, selected, _) =
+            *ways.first().filter(|_| self.design.is_kaas() || self.design.has_proposal())?;
+        let is_alike = ways.iter().all(|way| (way.0, way.1) == (decider, selected));
+        let has_same_slots = slots(self.run.before()) == slots(self.run.simulation());
+        let pins = ways.iter().filter(|way| way.0 == Decider::Pin).count();
+        Some(match (decider, &self.outcome.action) {
+            _ if pins == ways.len() => Explanation::Placed { by_pins: true },
+            _ if pins > 0 => return None,
+            (Decider::Fallback, _) if is_alike && has_same_slots => Explanation::FellBack {
+                broker: selected.into(),
+                health: scene.broker(selected).map_or(Health::Dead, |broker| broker.health),
+                is_together: self.design.is_kaas() && ways.len() == 1 && scene.moved > 1,
+            },
+            (Decider::Hash, ActionKind::Start(id)) if is_alike && **id == *selected => {
+                Explanation::Returned(id.clone())
+            }
+            _ => Explanation::Placed { by_pins: false },
+        })
     }
 
     /// Why removing brokers has moved groups that were on others.
@@ -408,4 +445,9 @@ fn stale_copies(scene: &Scene) -> Option<Explanation> {
 fn ids(scene: &Scene, is: impl Fn(&SceneBroker) -> bool) -> Vec<Arc<str>> {
     let brokers = scene.brokers.iter().filter(|broker| is(broker));
     brokers.map(|broker| broker.id.clone()).collect()
+}
+
+/// The divisor of kaas' hash.
+fn slots(simulation: &Simulation) -> Option<usize> {
+    Some(usize_of(simulation.system().kaas().ok()?.in_force()?.brokers().slots()))
 }

@@ -260,13 +260,21 @@ impl RunSummary {
     }
 
     /// Adds why it has happened, what is not known, and what to do.
-    pub(super) fn explained(&self, mut answer: Answer) -> Answer {
+    pub(super) fn explained(&self, answer: Answer) -> Answer {
+        self.explained_by(self.explain(), answer)
+    }
+
+    /// The same with the result of [`Self::explain`].
+    pub(super) fn explained_by(
+        &self,
+        (reason, remarks): (Option<Explanation>, Vec<Explanation>),
+        mut answer: Answer,
+    ) -> Answer {
         answer.costs = match self.has_costs() {
             true => Costs { scope: Some(self.coverage()), ..answer.costs },
             false => Costs::default(),
         };
         answer.can_erase_offsets = self.can_erase_offsets();
-        let (reason, remarks) = self.explain();
         answer.reason = self.outcome.skipped.clone().or(reason.map(|why| self.say(why)));
         let notes = &mut answer.notes;
         if self.run.flavor() == Flavor::Kafka && self.is_failover() {
@@ -288,7 +296,9 @@ impl RunSummary {
     fn pin_remedy(&self) -> Vec<Step> {
         let scene = self.run.scene();
         let has_alternative = scene.brokers.iter().any(|broker| broker.health == Health::Alive);
+        // A newer file is about to replace the pins.
         let is_stuck = self.is_measured
+            && scene.file_version <= scene.loaded_version
             && self.harms.switched_off.is_none()
             && scene.unavailable().any(|group| group.pinned);
         match is_stuck && has_alternative {

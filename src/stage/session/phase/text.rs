@@ -5,6 +5,7 @@ use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::shown;
 use orrery_model::base::time::Millis;
+use orrery_model::kaas::INITIAL_DELAY_MS;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::protocol::Timer;
 use orrery_model::protocol::api::ApiKey;
@@ -21,7 +22,15 @@ impl Session {
     /// or pins groups has their number. `None` for the action, which its [kind](crate::ActionKind) names.
     #[must_use]
     pub fn phase_title(&self, phase: &Phase) -> Option<Message> {
-        self.with_count(phase, phase.plain_title()?, [keys::PHASE_PINS, keys::PHASE_MOVES])
+        let title = phase.plain_title()?;
+        Some(match (phase.kind, &phase.event.as_ref()?.what) {
+            (PhaseKind::Write, EventKind::Recomputed { version }) => with_count(
+                keys::PHASE_PINS,
+                title,
+                new_pins(self.run(phase.flavor?)?, *version, phase.at),
+            ),
+            _ => self.with_moves(phase, keys::PHASE_MOVES, title),
+        })
     }
 
     /// The caption of the phase at the position. The last one of a move says what that has left behind.
@@ -51,33 +60,24 @@ impl Session {
         .or_else(|| phase.explanation())
     }
 
-    /// Like [`Self::phase_title`], in whole sentences.
+    /// What happens in a phase, as a plain sentence without its full stop.
     pub(crate) fn phase_sentence(&self, phase: &Phase) -> Option<Message> {
-        self.with_count(
+        let is_delayed = |earlier: &Phase| {
+            (earlier.kind, earlier.flavor) == (PhaseKind::Rejoin, Some(Flavor::Kaas))
+                && (phase.flavor, phase.at)
+                    == (earlier.flavor, earlier.at + Millis::from(INITIAL_DELAY_MS))
+        };
+        let delay =
+            if self.phases_of(phase.action).iter().any(is_delayed) { "initial" } else { "none" };
+        Some(self.with_moves(
             phase,
-            phase.message(keys::PHASE_SENTENCE)?,
-            [keys::TOLD_PINS, keys::TOLD_MOVES],
-        )
+            keys::TOLD_MOVES,
+            phase.message(keys::PHASE_SENTENCE)?.with("delay", delay),
+        ))
     }
 
-    /// Adds the number of groups that the phase pins or moves, with the first or the second of these messages.
-    fn with_count(
-        &self,
-        phase: &Phase,
-        title: Message,
-        [of_pins, of_moves]: [Key; 2],
-    ) -> Option<Message> {
-        let counted = |key, count| {
-            let message = Message::new(key).with("title", vec![title.clone()]);
-            message.with("count", u64_of(count))
-        };
-        Some(match (phase.kind, &phase.event.as_ref()?.what) {
-            (PhaseKind::Write, EventKind::Recomputed { version }) => {
-                counted(of_pins, new_pins(self.run(phase.flavor?)?, *version, phase.at))
-            }
-            _ if let Some(moves) = self.moves_of(phase) => counted(of_moves, moves),
-            _ => title,
-        })
+    fn with_moves(&self, phase: &Phase, key: Key, title: Message) -> Message {
+        self.moves_of(phase).into_iter().fold(title, |title, moves| with_count(key, title, moves))
     }
 
     /// The number of groups that a phase moves. `None` if it is of another kind, or leaves a move incomplete.
@@ -105,6 +105,10 @@ impl Session {
         };
         (!of_phase.clone().any(strands_groups)).then(|| of_phase.map(|state| state.moves).sum())
     }
+}
+
+fn with_count(key: Key, title: Message, count: usize) -> Message {
+    Message::new(key).with("title", vec![title]).with("count", u64_of(count))
 }
 
 /// The number of groups that a version of `assignment.json` pins, and that the version before it did not.

@@ -47,25 +47,25 @@ pub struct GroupHistory {
 }
 
 /// A group with its first and its last lane.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct GroupLanes {
+#[derive(Clone, Copy)]
+struct GroupLanes {
     /// The index of the group.
-    pub group: usize,
+    group: usize,
     /// Its lane before the action.
-    pub first: usize,
+    first: usize,
     /// Its lane at the end.
-    pub last: usize,
+    last: usize,
 }
 
 impl Placement {
-    /// The histories from the state with the index `first` on, whose action is at `since`, each with its groups.
+    /// The histories from the state with the index `first` on, whose action is at `since`, each with the indexes of its groups.
     /// The groups in `exposed` can lose offsets.
     pub(crate) fn histories(
         &self,
         first: usize,
         since: Millis,
         exposed: &BTreeSet<Arc<str>>,
-    ) -> BTreeMap<GroupHistory, Vec<GroupLanes>> {
+    ) -> BTreeMap<GroupHistory, Vec<usize>> {
         let mut groups = BTreeMap::<usize, (GroupLanes, GroupHistory)>::new();
         for (index, state) in self.states.iter().enumerate() {
             for change in &state.changes {
@@ -108,7 +108,7 @@ impl Placement {
             history.can_lose_offsets =
                 self.groups.get(lanes.group).is_some_and(|id| exposed.contains(id));
             history.is_simulated = self.simulated_since.contains_key(&lanes.group);
-            histories.entry(history).or_default().push(lanes);
+            histories.entry(history).or_default().push(lanes.group);
         }
         histories
     }

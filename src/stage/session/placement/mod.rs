@@ -15,7 +15,7 @@ use orrery_model::base::time::Millis;
 use orrery_model::kaas::assignment::Health;
 
 pub use self::decider::Decider;
-pub use self::history::{GroupHistory, GroupLanes, InterruptedTime, Interruption};
+pub use self::history::{GroupHistory, InterruptedTime, Interruption};
 pub use self::outage::Outage;
 pub use self::pause::Pause;
 

@@ -327,7 +327,7 @@ fn the_first_costs_of_a_comparison_show_where_each_system_is_worse() {
     let kaas_is_worse = rows.map(|row| (row.metric, row.values[0].number > row.values[1].number));
     assert_eq!(
         Vec::from_iter(kaas_is_worse),
-        [(Metric::LongestOutage, false), (Metric::LongestPause, true)]
+        [(Metric::LongestPause, true), (Metric::LongestOutage, false)]
     );
 }
 
@@ -386,15 +386,40 @@ fn only_a_pin_to_a_dead_broker_gets_a_remedy() {
 }
 
 #[test]
-fn the_reason_begins_with_the_largest_cost() {
+fn an_outage_that_the_next_file_ends_names_the_dead_broker_and_needs_no_remedy() {
+    let mut session = after(&example(), [kill("kaas-1"), Edit::Start("kaas-1".into())]);
+    session.seek_action(session.actions().len() - 1);
+    for broker in ["kaas-2", "kaas-1"] {
+        session = after(&session, [Edit::RemoveBroker(broker.into())]);
+    }
+    let answer = answer(&session);
+    let conclusion = answer.conclusion.text();
+    assert!(conclusion.contains("cannot commit"), "{conclusion}");
+    assert!(reason(&answer).contains("kaas-2"), "{}", reason(&answer));
+    assert_eq!(answer.steps.len(), 0);
+}
+
+#[test]
+fn the_reason_explains_the_move_unless_an_election_has_cost_more() {
     let of = |edit| reason(&answer(&after(&example(), [edit])));
     let of_controller = of(kill("kaas-0"));
     assert!(of_controller.starts_with("The controller was down"), "{of_controller}");
-    assert!(of(kill("kaas-1")).starts_with("kaas keeps members only in memory"));
+    let brief = after(&example(), [kill("kaas-1")]).headline(None).unwrap().brief.unwrap();
+    let (why_moved, why_paused) = brief.reason.unwrap();
+    assert!(why_moved.text().starts_with("The hash still selects kaas-1"));
+    assert!(why_paused.text().starts_with("kaas keeps members only in memory"));
+    assert_eq!(of(kill("kaas-1")), format!("{} {}", why_moved.text(), why_paused.text()));
     assert_eq!(
         of(Edit::RemoveBroker("kaas-1".into())),
-        "The hash now divides by 2, so 3 groups have also left a broker that remains. Each moved group rebalances, with an initial delay of 3 s."
+        "The hash now divides by 2, so 3 groups have also left a broker that remains. kaas keeps members only in memory, so each moved group rebalances, with an initial delay of 3 s."
     );
+}
+
+#[test]
+fn a_removal_does_not_say_that_the_hash_selects_the_same_broker() {
+    let drained = after(&example(), [Edit::Drain("kaas-2".into()), Edit::AddBroker(None)]);
+    let why = reason(&answer(&after(&drained, [Edit::RemoveBroker("kaas-1".into())])));
+    assert!(!why.contains("still selects"), "{why}");
 }
 
 #[test]

@@ -391,7 +391,9 @@ fn pasted_ids_are_split_as_people_write_them() {
         inspect::parse_group_ids("my group\n\" a,b \"\n7"),
         ids(&["my group", " a,b ", "7"])
     );
-    for text in ["a, b,\nc, d", "a;b\r\nc\td", "a，b\nc、d", "\"a\", \"b\",\n\"c\", d"] {
+    for text in
+        ["a b\nc d\n", "a, b,\nc, d", "a;b\r\nc\td", "a，b\nc、d", "\"a\", \"b\",\n\"c\", d"]
+    {
         assert_eq!(inspect::parse_group_ids(text), ids(&["a", "b", "c", "d"]), "{text}");
     }
     let awkward = ids(&["x/y", "a, b/c", "my group/1", "\"q\"", "two\nlines", ""]);

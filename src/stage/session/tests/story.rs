@@ -16,7 +16,7 @@ fn titles(session: &Session) -> Vec<String> {
 fn only_the_current_action_opens_into_its_phases() {
     let session = after(&example(), [Edit::AddBroker(None), kill("kaas-1")]);
     let all = titles(&session);
-    assert_eq!(all[..3], ["Add kaas-3", "Kill kaas-1", "-Controller notices"]);
+    assert_eq!(all[..3], ["Add kaas-3", "Kill kaas-1", "-The controller notices the change"]);
     assert_eq!(session.story().current, Some(all.len() - 1));
     assert_eq!(titles(&example()), [""; 0]);
 }
@@ -33,7 +33,7 @@ fn a_rolling_restart_opens_one_broker_at_a_time() {
     session.seek_position(session.story().lines[2].target);
     assert_eq!(
         titles(&session)[1..4],
-        ["-Restart kaas-2", "-Shut down kaas-1", "--Controller notices"]
+        ["-Restart kaas-2", "-Shut down kaas-1", "--The controller notices the change"]
     );
     assert_eq!(session.story().current, Some(2));
 }

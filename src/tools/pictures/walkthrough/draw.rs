@@ -239,7 +239,8 @@ impl ShownStep {
                     }
                     // As on the stage, compared runs are not charged with their start.
                     let compared = (self.runs.len() > 1).then(|| run.session.total_stretch());
-                    track.within(compared).with_actions(self.marks(run))
+                    let track = track.within(compared).since(run.session.first_action());
+                    track.with_actions(self.marks(run))
                 });
                 vec![chart::draw(frame, &Vec::from_iter(tracks), workload).figure]
             }

@@ -50,9 +50,9 @@ pub fn Question(QuestionProps { document, shown, built_in }: &QuestionProps) -> 
                         <span class="pill">{ t(keys::LEARN_ACTUAL) }</span>
                     }
                 </button>
-            }
-            if let Some(why) = given.zip(lesson).and_then(|(given, lesson)| lesson.answers.get(given)?.why_wrong()) {
-                <p class="present-why">{ why.get(locale()) }</p>
+                if let Some(why) = lesson.filter(|_| given == Some(index)).and_then(|lesson| lesson.answers.get(index)?.why_wrong()) {
+                    <p class="present-why">{ why.get(locale()) }</p>
+                }
             }
         </div>
     }

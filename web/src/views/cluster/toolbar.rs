@@ -73,7 +73,7 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
                     if let Some(group) = &props.group {
                         { group_controls(props, group) }
                     } else {
-                        <button type="button" class="btn toolbar-add-broker" onclick={on_action.reform(|_| Edit::AddBroker(None).into())}>{ t(keys::CLUSTER_ADD_BROKER) }</button>
+                        <button type="button" class="btn" onclick={on_action.reform(|_| Edit::AddBroker(None).into())}>{ t(keys::CLUSTER_ADD_BROKER) }</button>
                         { editor_button(props, Editor::Groups, t(keys::CLUSTER_ADD_GROUPS), needs_groups) }
                         if !document.is_live() {
                             <button type="button" class="btn" disabled={document.is_manual()} onclick={restart}>{ t(keys::CLUSTER_ROLLING_RESTART) }</button>

@@ -8,6 +8,7 @@
 //!
 //! Source: kaas-rs/kaas 44f5471, group.rs.
 
+use crate::kaas::INITIAL_DELAY_MS;
 use std::sync::Arc;
 
 use crate::base::cast::u64_of;
@@ -153,5 +154,3 @@ fn timeout_or_default(requested: i32) -> u32 {
         _ => 30_000,
     }
 }
-
-const INITIAL_DELAY_MS: u32 = 3000;

@@ -21,86 +21,72 @@ figure-mark-committed = assumed commit
 
 ## Route
 
-figure-route = Route of { $group }.
-figure-route-of = Route of
+figure-route = How { $group } finds its coordinator.
+figure-route-how = How
+figure-route-finds = finds its coordinator
+figure-route-stage = { $title }. { $question } { $answer }
 figure-route-end = Coordinator: { $broker }.
 figure-no-route = Add a group to see how it finds its coordinator.
 figure-file-title = assignment.json
 figure-topic-title = __consumer_offsets
 figure-pins = Pins
-figure-pin-count = { $count ->
-    [one] 1 pin
-   *[other] { $count } pins
-}
-figure-pin-dead = Pinned to { $broker }, which is dead
-figure-not-pinned = A pin ties a group to a broker. This group has no pin
-figure-pinned = Pinned to { $broker }
-figure-pin-unknown = Pinned to { $broker }, which is not a broker
-figure-pin-empty = Its pin names no broker
-figure-pinned-earlier = The controller has pinned it to { $broker }
-figure-pinned-after-move = Moved { $cause }, and then pinned to { $broker }
-figure-pin-moved = A new pin moved it to { $broker }
-figure-pin-removed = Was pinned to { $broker }, but that pin was removed
-figure-pin-replaced = Was pinned to { $broker }; the controller used the hash again
-figure-pin-records = It was pinned only after the hash had decided
-figure-pin-label = pin decides
+figure-pins-question = Is it pinned?
+figure-pin-dead = Yes, to { $broker }, which is dead.
+figure-not-pinned = No. A pin would tie it to one broker.
+figure-pinned = Yes, to { $broker }.
+figure-pinned-by-controller = Yes. The controller has pinned it to { $broker }.
+figure-pin-unknown = Yes, to { $broker }, which is not a broker.
+figure-pin-empty = Yes, but its pin names no broker.
+figure-pinned-after-move = It had no pin when it moved. The controller has added one since.
+figure-pin-removed = No longer. Its pin to { $broker } was removed.
+figure-pin-retired = No. The controller has removed its pin to { $broker }.
+figure-pin-replaced = Yes. Its pin named { $broker }, and the controller has changed it.
+figure-pin-records = Not until now. The controller has pinned it where it was.
+figure-pin-label = pinned here
 figure-no-assignment = no assignment loaded
 figure-broker-set = Broker set
+figure-broker-set-question = What does it hash to?
 figure-alive-set = Alive set
-figure-slot-selected = Its hash selects slot { $slot }
-figure-slot-sorted = Slot { $slot } is { $broker }: ids sort as text
-figure-slot-changed = The hash decided: slot { $slot }. With { $count } brokers it chose { $before }
-figure-slot-of-alive = Among alive brokers only, its hash selects slot { $slot }
-figure-slot-unused = Skipped. Its hash would select { $broker }
-figure-fallback-unused = Skipped. The fallback would be { $broker }
-figure-no-slots = There is no slot to select
-figure-hash-unused = The faulty rule ignores the hash
+figure-alive-set-question = Is that broker alive?
+figure-slot-selected = { $broker } ({ $arithmetic }).
+figure-slot-sorted = { $broker } ({ $arithmetic }; ids sort as text).
+figure-slot-changed = { $broker } ({ $arithmetic }). It was { $before }.
+figure-slot-unused = Skipped. It would be { $broker }.
+figure-no-slots = There is no slot to select.
+figure-hash-unused = The faulty rule ignores the hash.
 figure-modulo = hash mod { $divisor } = { $result }
-figure-former-modulo = was mod { $divisor } = { $result }
+figure-former-modulo = before: mod { $divisor } = { $result }
 figure-partition-modulo = |hash| mod { $divisor } = { $result }
-figure-unused = Skipped
-figure-none-alive = No broker is alive
-figure-alive = { $broker } is alive
-figure-alive-again = { $broker } is alive again, and takes it back
-figure-still-listed = { $broker } is { $health }, but still listed as alive
-figure-fallback = { $broker } is { $health }, and { $choice }
-figure-listed-fallback = { $broker } is listed as { $health }, and { $choice }
-figure-fallback-choice = { $rule }, { $fallback }
-figure-fallback-choice-sorted = { $rule } in text order, { $fallback }
-figure-fallback-brief = The fallback is { $fallback }
+figure-unused = Skipped.
+figure-none-alive = No broker is alive.
+figure-alive = Yes, { $broker } is alive.
+figure-still-listed = { $broker } is { $health }, but still listed as alive.
+figure-fallback = No, { $broker } is { $health }. The fallback is { $fallback }.
+figure-listed-fallback = No, { $broker } is listed as { $health }. The fallback is { $fallback }.
 figure-fallback-label = fallback
-figure-score-selected = { $broker } has the highest score for its id
-figure-score-next = { $broker } is { $health }, and { $fallback } has the next highest score
 figure-score-label = highest score
 figure-listed-brokers = listed
 figure-hash-code-title = hashCode
-figure-hash-code = The group id hashes to { $hash }
+figure-hash-code-question = What is its hash?
+figure-hash-code = The group id hashes to { $hash }.
 figure-partition-title = Offsets partition
-figure-partition-selected = Its hash selects partition { $partition }
-figure-leader-title = Leader of partition { $partition }
-figure-leaders-title = Leaders
+figure-partition-question = Which one is that?
+figure-partition-selected = Partition { $partition } ({ $arithmetic }).
+figure-leader-title = Leader
+figure-leader-question = Who leads it?
 # shared
-figure-leader = { $broker } leads it
-figure-leader-preferred = { $broker }, its preferred leader, leads it again
-figure-leader-replaces = { $broker } leads it in place of { $other }
-figure-leader-down = { $broker } is dead, and no new leader is elected yet
+figure-leader = { $broker } leads it.
+figure-leader-preferred = { $broker }, its preferred leader, leads it again.
+figure-leader-replaces = { $broker } leads it in place of { $other }.
+figure-leader-down = { $broker } is dead, and no new leader is elected yet.
 # shared
-figure-no-leader = It has no leader
+figure-no-leader = It has no leader.
 
 ## The inputs of a route
 
-figure-file = version { $version }, on the shared volume.
-figure-file-with-pins = { figure-file } { $pins }
-figure-file-with-pins-short = version { $version }. { $pins }
-figure-controller-pins = The controller has pinned { $count ->
-    [one] 1 group
-   *[other] { $count } groups
-}.
-figure-some-controller-pins = The controller has set { $count } of its { $all } pins.
 figure-file-pending = Brokers have not loaded version { $version } yet.
 figure-file-ignored = Brokers ignore version { $version }, which is not newer than theirs.
-figure-file-unreadable = is missing or invalid.
-figure-offsets-topic = has { $count } partitions, whose leaders are the coordinators.
+figure-file-unreadable = assignment.json is missing or invalid.
 figure-slot = slot { $number }
 figure-slot-named = slot { $number }: { $broker }
 figure-no-slot = no slot
@@ -140,7 +126,7 @@ figure-no-broker = No broker
 figure-sorted-slot = slot { $slot } (ids are sorted as text)
 figure-loaded = loaded assignment v{ $version }
 figure-behind = still on assignment v{ $version }
-figure-stale-caches = still caches offsets of { $count ->
+figure-stale-caches = Still has the offsets of { $count ->
     [one] 1 former group
    *[other] { $count } former groups
 }
@@ -159,23 +145,43 @@ overview-partial = { $count ->
     [0] groups unknown
    *[other] at least { figure-group-count }
 }
-figure-stayed = stayed
-figure-kept = stayed, held by a pin
 figure-from = from { $broker }
-figure-needless-from = from { $broker }, needlessly
-figure-move-with-cause = { $move }, { $cause }
+figure-from-short = ← { $broker }
 figure-decided-by = { $decider ->
     [pin] by pin
     [fallback] by fallback
    *[hash] by hash
 }
-figure-left = { $count } moved away
-figure-left-to = { $count } moved to { $broker }
+figure-left = { $count ->
+    [one] Its group
+   *[other] Its { $count } groups
+} moved away
+figure-left-count = { $count } moved away
+figure-left-to = { $count ->
+    [one] Its group
+   *[other] Its { $count } groups
+} moved to { $broker }
 figure-stale-count = { $count ->
     [one] { $count } stale group in memory
    *[other] { $count } stale groups in memory
 }
-figure-swept = { $count } swept from memory
+figure-stale = stale
+figure-swept = Swept { $count ->
+    [one] 1 group
+   *[other] { $count } groups
+} from memory
+figure-swept-cached = { $count ->
+    [one] Swept 1 former group, but still has its offsets
+   *[other] Swept { $count } former groups, but still has their offsets
+}
+figure-swept-others-cached = Swept { $count ->
+    [one] 1 group
+   *[other] { $count } groups
+}, and still has the offsets of { $cached ->
+    [one] 1 group
+   *[other] { $cached } groups
+}
+figure-swept-count = { $count } swept
 figure-sweep-kept = kept
 figure-sweep-dropped = dropped
 figure-sweep-missed = not dropped
@@ -443,14 +449,15 @@ placement-key-pausing = move; members rejoin
 placement-key-harmless = move; members stay
 placement-key-unknown = move, effect on consumers unknown
 placement-key-move = move
-placement-key-risk = a running consumer can lose offsets here
+placement-key-risk = can lose offsets at this move
 placement-key-down = broker down
 placement-key-draining = draining
-bars-named = { $group }{ $count ->
-    [0] {""}
-   *[other] {" "}and { $count } more
-}
 bars-worst = { $groups }, at worst
+bars-title = What the consumers saw
+bars-moved = { $count } moved groups
+bars-others = { $count } other groups
+bars-reading = reading
+bars-commits-fail = commits fail
 figure-can-lose = can lose offsets
 figure-offsets-lost = offsets lost
 figure-mark-harmed = { $tone ->
@@ -460,15 +467,7 @@ figure-mark-harmed = { $tone ->
 bars-not-polled = no polling consumer
 bars-length = { $state }: { $time }
 bars-open = { $state }, not ended
-bars-on = on { $broker }
-bars-moved-to = moved to { $broker }
-bars-before = not moved yet
-bars-moved-unnoticed = moved; commits to the former broker fail
-bars-moved-unnoticed-short = moved; commits fail
-bars-resumed = resumed
-bars-not-interrupted = no move; consumers keep their partitions
-bars-not-simulated = not moved; consumers are not simulated
-bars-moved-not-simulated = moved; consumers are not simulated
+bars-not-simulated = consumers are not simulated
 timeline-brief = ({ $time })
 timeline-break = ({ $time } left out)
 timeline-compressed = ({ $time }, compressed)

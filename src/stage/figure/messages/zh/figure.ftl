@@ -21,85 +21,70 @@ figure-mark-committed = 假定的提交
 
 ## Route
 
-figure-route = { $group } 的路由。
-figure-route-of = 路由：
+figure-route = { $group } 如何找到协调器。
+figure-route-how = {""}
+figure-route-finds = 如何找到协调器
+figure-route-stage = { $title }。{ $question }{ $answer }
 figure-route-end = 协调器：{ $broker }。
 figure-no-route = 添加消费者组后，这里会显示它如何找到协调器。
 figure-file-title = assignment.json
 figure-topic-title = __consumer_offsets
 figure-pins = 固定项
-figure-pin-count = { $count } 项
-figure-pin-dead = 固定到已宕机的 { $broker }
-figure-not-pinned = 固定项把组绑定到一个 broker。该组没有固定项
-figure-pinned = 已固定到 { $broker }
-figure-pin-unknown = 已固定到 { $broker }，但它不是 broker
-figure-pin-empty = 它的固定项没有指定 broker
-figure-pinned-earlier = 控制器已将其固定到 { $broker }
-figure-pinned-after-move = 先{ $cause }迁移，随后固定到 { $broker }
-figure-pin-moved = 新的固定项把它移到 { $broker }
-figure-pin-removed = 原先固定到 { $broker }，该固定项已被移除
-figure-pin-replaced = 原先固定到 { $broker }，控制器重新按哈希选择
-figure-pin-records = 哈希决定之后，它才被固定
-figure-pin-label = 固定项决定
+figure-pins-question = 它被固定了吗？
+figure-pin-dead = 是，固定到已宕机的 { $broker }。
+figure-not-pinned = 否。固定项会把它绑定到一个 broker。
+figure-pinned = 是，固定到 { $broker }。
+figure-pinned-by-controller = 是。控制器已将其固定到 { $broker }。
+figure-pin-unknown = 是，固定到 { $broker }，但它不是 broker。
+figure-pin-empty = 是，但固定项没有指定 broker。
+figure-pinned-after-move = 迁移时没有固定项。此后控制器为它添加了一个。
+figure-pin-removed = 不再是。指向 { $broker } 的固定项已被移除。
+figure-pin-retired = 否。控制器已移除它指向 { $broker } 的固定项。
+figure-pin-replaced = 是。它的固定项原先指向 { $broker }，控制器已将其更改。
+figure-pin-records = 此前没有。控制器把它固定在了原处。
+figure-pin-label = 固定于此
 figure-no-assignment = 未加载分配
 figure-broker-set = broker 集合
+figure-broker-set-question = 哈希选中谁？
 figure-alive-set = 存活集合
-figure-slot-selected = 哈希选中槽位 { $slot }
-figure-slot-sorted = 槽位 { $slot } 是 { $broker }：ID 按文本排序
-figure-slot-changed = 由哈希决定：槽位 { $slot }。{ $count } 个 broker 时选中的是 { $before }
-figure-slot-of-alive = 只计存活的 broker，哈希选中槽位 { $slot }
-figure-slot-unused = 已跳过。哈希本会选中 { $broker }
-figure-fallback-unused = 已跳过。后备本会是 { $broker }
-figure-no-slots = 没有可选的槽位
-figure-hash-unused = 错误规则不使用哈希
+figure-alive-set-question = 该 broker 存活吗？
+figure-slot-selected = { $broker }（{ $arithmetic }）。
+figure-slot-sorted = { $broker }（{ $arithmetic }；ID 按文本排序）。
+figure-slot-changed = { $broker }（{ $arithmetic }）。原为 { $before }。
+figure-slot-unused = 已跳过。本会是 { $broker }。
+figure-no-slots = 没有可选的槽位。
+figure-hash-unused = 错误规则不使用哈希。
 figure-modulo = 哈希 mod { $divisor } = { $result }
 figure-former-modulo = 原为 mod { $divisor } = { $result }
 figure-partition-modulo = |哈希| mod { $divisor } = { $result }
-figure-unused = 已跳过
-figure-none-alive = 没有存活的 broker
-figure-alive = { $broker } 存活
-figure-alive-again = { $broker } 恢复存活，收回此组
-figure-still-listed = { $broker } { $health ->
-    [draining] 排空中
-    [dead] 已宕机
-   *[alive] 存活
-}，但仍被标记为存活
-figure-fallback = { $broker } { figure-health }，{ $choice }
-figure-listed-fallback = { $broker } 被标记为{ figure-health }，{ $choice }
-figure-fallback-choice = { $rule }，即 { $fallback }
-figure-fallback-choice-sorted = { $rule }（按文本排序），即 { $fallback }
-figure-fallback-brief = 后备是 { $fallback }
+figure-unused = 已跳过。
+figure-none-alive = 没有存活的 broker。
+figure-alive = 是，{ $broker } 存活。
+figure-still-listed = { $broker } { figure-health }，但仍被标记为存活。
+figure-fallback = 否，{ $broker } { figure-health }。后备是 { $fallback }。
+figure-listed-fallback = 否，{ $broker } 被标记为{ figure-health }。后备是 { $fallback }。
 figure-fallback-label = 后备
-figure-score-selected = { $broker } 对其 ID 得分最高
-figure-score-next = { $broker } { $health ->
-    [draining] 正在排空
-   *[dead] 已宕机
-}，{ $fallback } 得分次高
 figure-score-label = 得分最高
 figure-listed-brokers = 已列出
 figure-hash-code-title = hashCode
-figure-hash-code = 组 ID 的哈希为 { $hash }
+figure-hash-code-question = 它的哈希是多少？
+figure-hash-code = 组 ID 的哈希为 { $hash }。
 figure-partition-title = Offset 分区
-figure-partition-selected = 哈希选中分区 { $partition }
-figure-leader-title = 分区 { $partition } 的 leader
-figure-leaders-title = Leader
-figure-leader = leader 是 broker { $broker }
-figure-leader-preferred = 首选 leader { $broker } 重新接管
-figure-leader-replaces = { $broker } 接替 { $other } 成为 leader
-figure-leader-down = { $broker } 已宕机，尚未选出新 leader
-figure-no-leader = 没有 leader
+figure-partition-question = 哈希选中哪个？
+figure-partition-selected = 分区 { $partition }（{ $arithmetic }）。
+figure-leader-title = Leader
+figure-leader-question = 谁是它的 leader？
+figure-leader = leader 是 { $broker }。
+figure-leader-preferred = 首选 leader { $broker } 重新接管。
+figure-leader-replaces = { $broker } 接替 { $other } 成为 leader。
+figure-leader-down = { $broker } 已宕机，尚未选出新 leader。
+figure-no-leader = 没有 leader。
 
 ## The inputs of a route
 
-figure-file = 版本 { $version }，位于共享卷。
-figure-file-with-pins = { figure-file }{ $pins }
-figure-file-with-pins-short = 版本 { $version }。{ $pins }
-figure-controller-pins = 控制器已固定 { $count } 个组。
-figure-some-controller-pins = { $all } 个固定项中有 { $count } 个由控制器设置。
 figure-file-pending = broker 尚未加载版本 { $version }。
 figure-file-ignored = 版本 { $version } 不比 broker 已有的新，因此被忽略。
-figure-file-unreadable = 缺失或无效。
-figure-offsets-topic = 有 { $count } 个分区，其 leader 就是协调器。
+figure-file-unreadable = assignment.json 缺失或无效。
 figure-slot = 槽位 { $number }
 figure-slot-named = 槽位 { $number }：{ $broker }
 figure-no-slot = 无槽位
@@ -153,20 +138,22 @@ overview-partial = { $count ->
     [0] 消费者组未知
    *[other] 至少 { figure-group-count }
 }
-figure-stayed = 未迁移
-figure-kept = 因固定而未迁移
 figure-from = 来自 { $broker }
-figure-needless-from = 来自 { $broker }，不必要
-figure-move-with-cause = { $move }，{ $cause }
+figure-from-short = ← { $broker }
 figure-decided-by = { $decider ->
     [pin] 按固定项
     [fallback] 按后备
    *[hash] 按哈希
 }
-figure-left = 迁出 { $count } 个
-figure-left-to = { $count } 个组迁往 { $broker }
+figure-left = 它的 { $count } 个组已迁出
+figure-left-count = 迁出 { $count } 个
+figure-left-to = 它的 { $count } 个组已迁往 { $broker }
 figure-stale-count = 内存中有 { $count } 个残留组
-figure-swept = 已从内存清理 { $count } 个
+figure-stale = 残留
+figure-swept = 已从内存清理 { $count } 个组
+figure-swept-cached = 已清理 { $count } 个迁出的组，但仍缓存着其 Offset
+figure-swept-others-cached = 已清理 { $count } 个组，仍缓存着 { $cached } 个组的 Offset
+figure-swept-count = 已清理 { $count } 个
 figure-sweep-kept = 保留
 figure-sweep-dropped = 丢弃
 figure-sweep-missed = 未丢弃
@@ -409,14 +396,15 @@ placement-key-pausing = 迁移，成员重新加入
 placement-key-harmless = 迁移，成员保留
 placement-key-unknown = 迁移，对消费者的影响未知
 placement-key-move = 迁移
-placement-key-risk = 运行中的消费者可能在此丢失 Offset
+placement-key-risk = 此次迁移可能丢失 Offset
 placement-key-down = broker 宕机
 placement-key-draining = 正在排空
-bars-named = { $group }{ $count ->
-    [0] {""}
-   *[other] {" "}及另外 { $count } 个组
-}
 bars-worst = { $groups }（最差情况）
+bars-title = 消费者的经历
+bars-moved = { $count } 个迁移的组
+bars-others = 其他 { $count } 个组
+bars-reading = 消费中
+bars-commits-fail = 提交失败
 figure-can-lose = 可能丢失 Offset
 figure-offsets-lost = Offset 已丢失
 figure-mark-harmed = { $tone ->
@@ -426,15 +414,7 @@ figure-mark-harmed = { $tone ->
 bars-not-polled = 没有正在 poll 的消费者
 bars-length = { $state }：{ $time }
 bars-open = { $state }，尚未结束
-bars-on = 位于 { $broker }
-bars-moved-to = 已迁到 { $broker }
-bars-before = 尚未迁移
-bars-moved-unnoticed = 已迁移；发往原 broker 的提交失败
-bars-moved-unnoticed-short = 已迁移；提交失败
-bars-resumed = 已恢复
-bars-not-interrupted = 未迁移；消费者保留分区
-bars-not-simulated = 未迁移；未模拟消费者
-bars-moved-not-simulated = 已迁移；未模拟消费者
+bars-not-simulated = 未模拟消费者
 # Full-width brackets would take the room of a tick.
 timeline-brief = ({ $time })
 timeline-break = （略去 { $time }）

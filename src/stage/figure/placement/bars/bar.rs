@@ -1,16 +1,16 @@
 //! Which groups share a bar, and what each stretch of it says.
 
+use orrery_measure::answer::value;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::collect::Collect;
-use orrery_model::base::messages::{Key, Message};
-use orrery_model::base::names::shown;
+use orrery_model::base::messages::Message;
 use orrery_model::base::sort::Sort;
 use orrery_model::base::time::Millis;
-use orrery_session::{GroupHistory, GroupLanes, Interruption, SoleAction, told_time};
+use orrery_session::{GroupHistory, Interruption, SoleAction, told_time};
 
 use crate::keys;
 use crate::placement::Track;
@@ -18,7 +18,8 @@ use crate::placement::Track;
 /// Groups with the same history.
 pub(super) struct Bar {
     pub history: GroupHistory,
-    groups: Vec<GroupLanes>,
+    /// The indexes of its groups.
+    groups: Vec<usize>,
     /// Whether the groups differ in their times, so that the bar has those of the worst.
     is_worst: bool,
 }
@@ -27,7 +28,6 @@ pub(super) struct Bar {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum State {
     Working,
-    Moved,
     Interrupted(Interruption),
 }
 
@@ -90,17 +90,16 @@ impl Bar {
         self.history.moved_at.is_some() || !self.history.interruptions.is_empty()
     }
 
-    /// Counts the groups, and names the followed one if it is among them.
-    pub fn name(&self, track: &Track, followed: Option<&str>) -> Message {
-        let mut ids =
-            self.groups.iter().filter_map(|lanes| track.placement.groups.get(lanes.group));
-        let named = ids.find(|id| self.groups.len() == 1 || Some(&***id) == followed);
-        let count = u64_of(self.groups.len());
-        let name = match named {
-            Some(id) => {
-                Message::new(keys::BARS_NAMED).with("group", shown(id)).with("count", count - 1)
-            }
-            None => Message::new(keys::FIGURE_GROUP_COUNT).with("count", count),
+    /// Names a single group, and counts several. `has_others` says whether its run has other bars.
+    pub fn name(&self, track: &Track, has_others: bool) -> Message {
+        let key = match self.history.moved_at {
+            Some(_) => keys::BARS_MOVED,
+            None if has_others && !self.is_affected() => keys::BARS_OTHERS,
+            None => keys::FIGURE_GROUP_COUNT,
+        };
+        let name = match self.groups.as_slice() {
+            [only] if let Some(id) = track.placement.groups.get(*only) => value::name(id),
+            all => Message::new(key).with("count", u64_of(all.len())),
         };
         match self.is_worst {
             true => Message::new(keys::BARS_WORST).with("groups", vec![name]),
@@ -109,81 +108,75 @@ impl Bar {
     }
 
     /// The stretches within the chart's `time`. Interruptions that overlap get a second line, so that each keeps its length.
-    pub fn lines(&self, track: &Track, time: &Range<Millis>) -> Vec<Vec<Stretch>> {
+    pub fn lines(&self, time: &Range<Millis>) -> Vec<Vec<Stretch>> {
         let (mut first, mut second) = (Vec::<Stretch>::new(), Vec::new());
         let mut covered = time.start;
         for one in &self.history.interruptions {
-            let name = name_of(one.kind);
-            let labels = match one.end.map(|end| told_time(end - one.start)) {
-                Some(length) => vec![
-                    Message::new(keys::BARS_LENGTH)
-                        .with("state", vec![name])
-                        .with("time", vec![length.clone()]),
-                    length,
-                ],
-                None => vec![Message::new(keys::BARS_OPEN).with("state", vec![name.clone()]), name],
-            };
-            let stretch = Stretch {
-                time: one.start..one.end.unwrap_or(time.end),
-                state: State::Interrupted(one.kind),
-                labels,
-            };
-            first.extend(self.working(track, covered..one.start));
+            let stretch =
+                Stretch::interrupted(one.kind, name_of(one.kind), one.start, one.end, time.end);
+            first.extend(self.working(covered..one.start));
             covered = covered.max(stretch.time.end);
             match first.last().is_some_and(|last| last.time.end > one.start) {
                 true => second.push(stretch),
                 false => first.push(stretch),
             }
         }
-        first.extend(self.working(track, covered..time.end));
+        first.extend(self.working(covered..time.end));
         [first, second].into_iter().filter(|line| !line.is_empty()).collect()
     }
 
-    /// A time without an interruption, before and after the move.
-    fn working(&self, track: &Track, time: Range<Millis>) -> impl Iterator<Item = Stretch> {
-        let moved_at = self.history.moved_at.unwrap_or(Millis::MAX).min(time.end).max(time.start);
-        let naming = |key: Key, lane: fn(&GroupLanes) -> usize| {
-            let lanes = self.groups.iter().map(lane).into_set();
-            let only = lanes.first().filter(|_| lanes.len() == 1)?;
-            Some(
-                Message::new(key)
-                    .with("broker", track.broker_name(track.placement.brokers.get(*only)?)),
-            )
-        };
-        let before = match self.history.is_simulated {
-            _ if self.is_affected() => naming(keys::BARS_ON, |lanes| lanes.first)
-                .or_else(|| self.history.moved_at.map(|_| keys::BARS_BEFORE.into())),
-            true => Some(keys::BARS_NOT_INTERRUPTED.into()),
-            false => Some(keys::BARS_NOT_SIMULATED.into()),
-        };
-        let unknown = (!self.history.is_simulated).then(|| keys::BARS_MOVED_NOT_SIMULATED.into());
-        // Until they rejoin, the members of a moved group still send their commits to the former coordinator.
+    /// A time without an interruption. Until they rejoin, the members of a moved group still send their commits to
+    /// the former coordinator.
+    fn working(&self, time: Range<Millis>) -> impl Iterator<Item = Stretch> {
         let mut later = self.history.interruptions.iter();
-        let is_unnoticed = self.history.moved_at >= Some(time.start)
-            && later.any(|one| one.kind == Interruption::NoConsumer && one.start == time.end);
-        let unnoticed = [keys::BARS_MOVED_UNNOTICED, keys::BARS_MOVED_UNNOTICED_SHORT];
-        let [long, short] = unnoticed.map(|key| is_unnoticed.then(|| key.into()));
-        let after = [
-            long,
-            short,
-            unknown,
-            naming(keys::BARS_MOVED_TO, |lanes| lanes.last),
-            naming(keys::BARS_ON, |lanes| lanes.last),
-            Some(keys::FIGURE_MARK_MOVED.into()),
-        ];
+        let rejoins =
+            later.any(|one| one.kind == Interruption::NoConsumer && one.start == time.end);
+        let moved_at =
+            self.history.moved_at.filter(|at| rejoins && time.contains(at)).unwrap_or(time.end);
+        let label =
+            if self.history.is_simulated { keys::BARS_READING } else { keys::BARS_NOT_SIMULATED };
         let stretches = [
             Stretch {
                 time: time.start..moved_at,
                 state: State::Working,
-                labels: Vec::from_iter(before),
+                labels: vec![label.into()],
             },
-            Stretch {
-                time: moved_at..time.end,
-                state: State::Moved,
-                labels: after.into_iter().flatten().collect(),
-            },
+            Stretch::interrupted(
+                Interruption::CannotCommit,
+                keys::BARS_COMMITS_FAIL.into(),
+                moved_at,
+                Some(time.end),
+                time.end,
+            ),
         ];
         stretches.into_iter().filter(|stretch| !stretch.time.is_empty())
+    }
+}
+
+impl Stretch {
+    /// Whether the next one looks like a part of it.
+    pub fn continues(&self, next: &Self) -> bool {
+        self.state == next.state && self.time.end == next.time.start
+    }
+
+    /// One that has not ended lasts until the chart's `edge`.
+    fn interrupted(
+        kind: Interruption,
+        name: Message,
+        start: Millis,
+        end: Option<Millis>,
+        edge: Millis,
+    ) -> Self {
+        let labels = match end.map(|end| told_time(end.saturating_sub(start))) {
+            Some(length) => vec![
+                Message::new(keys::BARS_LENGTH)
+                    .with("state", vec![name])
+                    .with("time", vec![length.clone()]),
+                length,
+            ],
+            None => vec![Message::new(keys::BARS_OPEN).with("state", vec![name.clone()]), name],
+        };
+        Self { time: start..end.unwrap_or(edge), state: State::Interrupted(kind), labels }
     }
 }
 

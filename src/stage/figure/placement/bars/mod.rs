@@ -1,12 +1,12 @@
-//! The chart of one action. The cards show where groups have moved, so it shows what that has cost.
+//! The chart of one action. The cards show where groups have moved, so it shows what their consumers saw.
 
 mod bar;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_model::base::collect::Collect;
 use orrery_model::base::time::Millis;
-use orrery_session::{Interruption, told_time};
+use orrery_session::Interruption;
 
 use self::bar::{Bar, State, Stretch};
 use super::{Chart, Track};
@@ -16,18 +16,19 @@ use crate::draw::{
 };
 use crate::timeline::key::{self, Entry};
 use crate::timeline::{self, AXIS_HEIGHT, TimeScale};
-use crate::{Figure, Frame, Mark, Subject, keys};
+use crate::{Figure, Frame, Subject, keys};
 
-/// The chart begins this part of the action's duration before the action.
-const LEAD_DIVISOR: Millis = 7;
-const LEAD_MS_MIN: Millis = 500;
 /// The height of a bar with the gap below it.
 const PITCH_MIN: i32 = 16;
 const PITCH: i32 = 38;
+/// Below this height, bars of the same kind are drawn as one.
+const SEPARATE_PITCH_MIN: i32 = 28;
+/// The least and the most useful height of one run's bars.
+const BARS_HEIGHTS: (i32, i32) = (68, 100);
 /// A chart that has a whole stage or slide may exceed this.
 const PITCH_MAX: i32 = 60;
-/// A bar is far taller than a row of the ownership chart, whose hatching would drown its label.
-const HATCH_OPACITY: u8 = 55;
+/// The gap around a stretch that is much wider than this.
+const STRETCH_GAP: i32 = 2;
 const BARS_MAX: usize = 6;
 const LABEL_PADDING: i32 = 4;
 /// The gap between two bars is their pitch divided by this number.
@@ -47,8 +48,15 @@ impl Row {
     }
 }
 
+/// The least height at which the chart of this many runs is clear, and the most that is useful.
+#[must_use]
+pub fn height_range(runs: usize) -> (i32, i32) {
+    let height = |bars| 2 * LABEL_GAP + AXIS_HEIGHT + px(runs) * (RUN_TITLE_HEIGHT + bars);
+    (height(BARS_HEIGHTS.0), height(BARS_HEIGHTS.1))
+}
+
 /// `None` unless each run has exactly one action, and some group.
-pub(super) fn draw(frame: Frame, tracks: &[Track], followed: Option<&str>) -> Option<Chart> {
+pub(super) fn draw(frame: Frame, tracks: &[Track]) -> Option<Chart> {
     let actions: Vec<_> =
         tracks.iter().map(|track| track.sole_action.as_ref()).collect::<Option<_>>()?;
     let action = *actions.first()?;
@@ -58,10 +66,10 @@ pub(super) fn draw(frame: Frame, tracks: &[Track], followed: Option<&str>) -> Op
         return None;
     }
     let titles = Vec::from_iter(tracks.iter().map(|track| title(frame, track)));
-    let fixed_height =
-        2 * LABEL_GAP + AXIS_HEIGHT + RUN_TITLE_HEIGHT * px(titles.iter().flatten().count());
+    let fixed_height = 2 * LABEL_GAP + AXIS_HEIGHT + RUN_TITLE_HEIGHT * px(titles.len());
     let most = match frame.height {
-        1.. => slots((frame.height - fixed_height) / px(tracks.len()), PITCH).min(BARS_MAX),
+        1.. => slots((frame.height - fixed_height) / px(tracks.len()), SEPARATE_PITCH_MIN)
+            .min(BARS_MAX),
         _ => BARS_MAX,
     };
     let bars = Vec::from_iter(
@@ -69,23 +77,22 @@ pub(super) fn draw(frame: Frame, tracks: &[Track], followed: Option<&str>) -> Op
     );
     let instants = instants(bars.iter().flatten());
     let start = instants.first().map_or(action.at, |first| action.at.min(*first));
-    let lead = (instants.last().map_or(0, |last| last - start) / LEAD_DIVISOR).max(LEAD_MS_MIN);
     let end = tracks.iter().map(|track| track.placement.end).max()?;
-    let time = start.saturating_sub(lead)..end.max(start + 1);
+    let time =
+        timeline::lead_in(start..instants.last().map_or(start, |last| *last))..end.max(start + 1);
 
     let is_narrow = frame.width < NARROW_WIDTH;
     let name_room = if is_narrow { frame.width - 2 * PADDING } else { frame.width / 4 };
-    let mut runs = Vec::from_iter(tracks.iter().zip(&bars).map(|(track, bars)| {
+    let runs = Vec::from_iter(tracks.iter().zip(&bars).map(|(track, bars)| {
         Vec::from_iter(bars.iter().map(|bar| {
-            let name = Text::new(frame.say(bar.name(track, followed))).size(HEADING_SIZE);
-            let name = if bar.is_affected() { name.bold() } else { name.dim() };
+            let name = Text::new(frame.say(bar.name(track, bars.len() > 1)));
             let risk = bar
                 .history
                 .can_lose_offsets
                 .then(|| Text::new(frame.say(keys::FIGURE_CAN_LOSE)).colour(Colour::ERROR));
             let taken =
                 risk.as_ref().filter(|_| is_narrow).map_or(0, |risk| risk.width() + LABEL_GAP);
-            Row { name: name.fit(name_room - taken), risk, lines: bar.lines(track, &time) }
+            Row { name: name.fit(name_room - taken), risk, lines: bar.lines(&time) }
         }))
     }));
     let heading_widths = runs.iter().flatten().map(Row::heading_width);
@@ -96,9 +103,6 @@ pub(super) fn draw(frame: Frame, tracks: &[Track], followed: Option<&str>) -> Op
     };
     let busy = tracks.iter().flat_map(Track::busy).collect();
     let scale = TimeScale::new(time, (PADDING + name_width, frame.width - PADDING), busy);
-    for line in runs.iter_mut().flatten().flat_map(|row| &mut row.lines) {
-        name_move_once(frame, &scale, line);
-    }
     let rows = || runs.iter().flatten();
     let legend = legend(frame, &scale, rows().flat_map(|row| &row.lines).flatten());
 
@@ -107,7 +111,7 @@ pub(super) fn draw(frame: Frame, tracks: &[Track], followed: Option<&str>) -> Op
         + name_height * px(rows().count())
         + key::ROW_HEIGHT * i32::from(!legend.is_empty());
     let pitch = match frame.height {
-        1.. => ((frame.height - around - PADDING) / lines)
+        1.. => ((frame.height - around) / lines)
             .clamp(PITCH_MIN, PITCH_MAX.max(frame.height / px(BARS_MAX))),
         _ => PITCH,
     };
@@ -123,12 +127,12 @@ pub(super) fn draw(frame: Frame, tracks: &[Track], followed: Option<&str>) -> Op
         figure.parts.push(part);
     }
 
-    let label = Text::new(frame.say(action.label.clone()))
-        .wrap(2 * scale.x(action.at).min(frame.width / 4), 1);
-    let later = instants.iter().filter(|at| **at > action.at);
-    let later =
-        later.map(|at| (*at, Text::new(format!("+{}", frame.say(told_time(at - action.at))))));
-    scale.draw_instants(frame, y, [(action.at, label)].into_iter().chain(later), &mut figure);
+    let changes =
+        rows().flat_map(|row| &row.lines).flat_map(|line| line.chunk_by(Stretch::continues));
+    let edges =
+        changes.filter_map(|alike| Some([alike.first()?.time.start, alike.last()?.time.end]));
+    let edges = edges.flatten().filter(|at| instants.contains(at)).into_set();
+    scale.draw_since(frame, y, (action.at, &action.label), edges.into_iter(), &mut figure);
     if !legend.is_empty() {
         let room =
             Area::new(scale.left, y + AXIS_HEIGHT + 2, scale.right - scale.left, key::ROW_HEIGHT);
@@ -145,9 +149,12 @@ pub(super) fn draw(frame: Frame, tracks: &[Track], followed: Option<&str>) -> Op
     })
 }
 
-fn title(frame: Frame, track: &Track) -> Option<String> {
-    let preview = track.preview.map(|_| frame.say(keys::TIMELINE_PREVIEW));
-    track.title.iter().cloned().chain(preview).reduce(|run, preview| format!("{run}, {preview}"))
+fn title(frame: Frame, track: &Track) -> String {
+    let title = track.title.clone().unwrap_or_else(|| frame.say(keys::BARS_TITLE));
+    match track.preview {
+        Some(_) => format!("{title}, {}", frame.say(keys::TIMELINE_PREVIEW)),
+        None => title,
+    }
 }
 
 /// The times at which a group moves, or an interruption begins or ends.
@@ -163,18 +170,16 @@ fn instants<'b>(bars: impl Iterator<Item = &'b Bar>) -> BTreeSet<Millis> {
 fn draw_run(
     frame: Frame,
     scale: &TimeScale,
-    title: Option<String>,
+    title: String,
     rows: &[Row],
     (top, pitch, name_height): (i32, i32, i32),
     plots: &mut Vec<Area>,
 ) -> Figure {
     let (mut figure, mut y) = (Figure::default(), top);
-    if let Some(title) = title {
-        figure.description = format!("{title}. ");
-        let text = Text::new(title).size(HEADING_SIZE).bold().wrap(frame.width - 2 * PADDING, 1);
-        figure.add(text.at(PADDING, y + RUN_TITLE_HEIGHT / 2));
-        y += RUN_TITLE_HEIGHT;
-    }
+    figure.description = format!("{title}. ");
+    let text = Text::new(title).size(HEADING_SIZE).bold().wrap(frame.width - 2 * PADDING, 1);
+    figure.add(text.at(PADDING, y + RUN_TITLE_HEIGHT / 2));
+    y += RUN_TITLE_HEIGHT;
     let (plot_top, gap) = (y, pitch / BAR_GAP_DIVISOR);
     for row in rows {
         let middle = if name_height > 0 { name_height / 2 + gap / 2 } else { pitch / 2 };
@@ -185,10 +190,16 @@ fn draw_run(
         }
         y += name_height;
         for line in &row.lines {
-            for stretch in line {
-                let (left, right) = scale.edges(&stretch.time);
+            for alike in line.chunk_by(Stretch::continues) {
+                let Some((first, last)) = alike.first().zip(alike.last()) else { continue };
+                let (left, right) = scale.edges(&(first.time.start..last.time.end));
                 let area = Area::new(left, y + gap / 2, right - left, pitch - gap);
-                figure.add(paint(stretch.state, Shape::rect(area, 0)));
+                let shape = paint(first.state, Shape::rect(area, LABEL_RADIUS));
+                figure.add(if area.width > 4 * STRETCH_GAP {
+                    shape.stroke(Colour::SURFACE, STRETCH_GAP)
+                } else {
+                    shape
+                });
             }
             scale.draw_breaks(Area::new(0, y, frame.width, pitch), &mut figure);
             for stretch in line {
@@ -210,39 +221,20 @@ fn draw_run(
 fn paint(state: State, shape: Shape) -> Shape {
     match state {
         State::Working => shape.fill(Colour::SUNKEN).class("placed"),
-        State::Moved => shape.fill(Colour::MOVE_SOFT).class("flow"),
         State::Interrupted(Interruption::CannotCommit) => {
-            shape.fill(Colour::WARNING_SOFT).stroke(Colour::WARNING_LINE, 1).class("outage")
+            shape.fill(Colour::WARNING_SOFT).class("outage")
         }
-        State::Interrupted(_) => {
-            Mark::Unconsumed.paint(shape).opacity(HATCH_OPACITY).class("pause")
-        }
+        State::Interrupted(_) => shape.fill(Colour::ERROR_SOFT).class("pause"),
     }
 }
 
 /// The longest form of a stretch's label that fits, with its index.
 fn label(frame: Frame, scale: &TimeScale, stretch: &Stretch) -> Option<(usize, Text)> {
     let (left, right) = scale.edges(&stretch.time);
-    let is_harm = matches!(stretch.state, State::Interrupted(_));
+    let is_harm = stretch.state != State::Working;
     let texts =
         stretch.labels.iter().map(|label| Text::new(frame.say(label.clone())).bold_if(is_harm));
     texts.enumerate().find(|(_, text)| text.width() + 2 * LABEL_PADDING <= right - left)
-}
-
-/// The same label again after an interruption would read as a second move. A later stretch keeps its label only
-/// if it has room for a longer form than the stretch of the move.
-fn name_move_once(frame: Frame, scale: &TimeScale, line: &mut [Stretch]) {
-    // Forms count from the shortest, because only the first stretch can say that commits fail.
-    let form = |stretch: &Stretch| {
-        label(frame, scale, stretch).map(|(index, _)| stretch.labels.len() - index)
-    };
-    let mut moved = line.iter_mut().filter(|one| one.state == State::Moved);
-    let Some(of_move) = moved.next().and_then(|first| form(first)) else {
-        return;
-    };
-    for later in moved.filter(|later| form(later).is_none_or(|own| own <= of_move)) {
-        later.labels = vec![keys::BARS_RESUMED.into()];
-    }
 }
 
 fn draw_label(frame: Frame, scale: &TimeScale, stretch: &Stretch, y: i32, figure: &mut Figure) {
@@ -251,7 +243,6 @@ fn draw_label(frame: Frame, scale: &TimeScale, stretch: &Stretch, y: i32, figure
     };
     let (ink, ground, class) = match stretch.state {
         State::Working => (Colour::DIM, Colour::SUNKEN, ""),
-        State::Moved => (Colour::MOVE, Colour::MOVE_SOFT, ""),
         State::Interrupted(Interruption::CannotCommit) => {
             (Colour::WARNING, Colour::WARNING_SOFT, "outage-time")
         }
@@ -264,21 +255,24 @@ fn draw_label(frame: Frame, scale: &TimeScale, stretch: &Stretch, y: i32, figure
     figure.add(text.colour(ink).at(plate.x + LABEL_PADDING, y).class(class));
 }
 
-/// Names the interruptions whose stretches are too short for their whole label.
+/// Names the interruptions of which no stretch is long enough for its whole label.
 fn legend<'s>(
     frame: Frame,
     scale: &TimeScale,
     stretches: impl Iterator<Item = &'s Stretch>,
 ) -> Vec<Entry> {
-    let unnamed =
-        stretches.filter_map(|stretch| match (stretch.state, label(frame, scale, stretch)) {
-            (State::Interrupted(kind), None | Some((1.., _))) => Some(kind),
-            _ => None,
-        });
+    let is_named = |stretch: &Stretch| matches!(label(frame, scale, stretch), Some((0, _)));
+    let mut unnamed = BTreeMap::new();
+    for stretch in stretches {
+        if let State::Interrupted(kind) = stretch.state {
+            *unnamed.entry(kind).or_insert(true) &= !is_named(stretch);
+        }
+    }
+    unnamed.retain(|_, is_unnamed| *is_unnamed);
     let entry = |kind| {
         Entry::swatch(Text::new(frame.say(bar::name_of(kind))), move |shape| {
             paint(State::Interrupted(kind), shape)
         })
     };
-    unnamed.into_set().into_iter().map(entry).collect()
+    unnamed.into_keys().map(entry).collect()
 }

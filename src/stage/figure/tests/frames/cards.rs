@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use orrery_figure::{Element, Figure, Subject};
+use orrery_figure::{Figure, Subject};
 use orrery_session::{PhaseKind, Run};
 
 use super::judge::{Judge, Rule};
@@ -18,7 +18,7 @@ const ACCENT: &str = "#3544c4";
 const MEMORY: Phrase = "{n} pinned, {n} by hash, {n} in memory";
 const ONE_STALE: Phrase = "1 stale group in memory";
 const MANY_STALE: Phrase = "{n} stale groups in memory";
-const SWEPT: Phrase = "{n} swept from memory";
+const SWEPT: Phrase = "Swept {n} {text}";
 pub const PHRASES: &[Phrase] = &[MEMORY, ONE_STALE, MANY_STALE, SWEPT];
 
 pub fn check(
@@ -41,6 +41,12 @@ pub fn check(
         };
         let is_exact = drawn.len() == state.count_on(broker) && drawn.iter().all(is_own);
         judge.check(Rule::CardHasItsBrokersGroups, is_exact, (broker, &texts));
+        let feet = Drawing::of(card)
+            .of_class("foot")
+            .map(text)
+            .filter(|text| !judge.reader.is(MEMORY, text) && !text.starts_with("loaded "))
+            .count();
+        judge.check(Rule::CardHasOneLineAtItsFoot, feet <= 1, (broker, &texts));
         check_memory(judge, run, broker, state.running.contains(broker), &texts);
     }
     for element in &drawing.elements {
@@ -52,18 +58,6 @@ pub fn check(
         }
         if ["cannot commit", "No broker"].contains(&&*label) {
             judge.check(Rule::NoCoordinatorIsOrange, ink == ORANGE, (&label, ink));
-        }
-    }
-    let trails = drawing.count("trail");
-    if trails > 0 {
-        let moved = scene.groups.iter().filter(|group| group.moved);
-        let ways = BTreeSet::from_iter(moved.map(|group| (&group.moved_from, &group.coordinator)));
-        judge.check(Rule::EveryMoveHasATrailIfOneHas, trails == ways.len(), (trails, &ways));
-    }
-    let curves = Vec::from_iter(drawing.of_class("trail").map(curve));
-    for (index, one) in curves.iter().enumerate() {
-        for other in &curves[..index] {
-            judge.check(Rule::NoTrailCrossesAnother, !crosses(one, other), texts);
         }
     }
     let has_swept = scene
@@ -87,28 +81,6 @@ pub fn check(
             (outcome.groups, groups),
         );
     }
-}
-
-/// Points along a path that is one cubic Bézier curve.
-fn curve(path: &Element) -> Vec<[f64; 2]> {
-    let data = attribute(path, "d");
-    let numbers = data.split(['M', 'C', ' ']).skip(1);
-    let numbers = Vec::from_iter(numbers.map(|number| number.parse::<f64>().unwrap()));
-    let point = |step: u8| {
-        let (t, u) = (f64::from(step) / 32.0, 1.0 - f64::from(step) / 32.0);
-        let weights = [u * u * u, 3.0 * u * u * t, 3.0 * u * t * t, t * t * t];
-        [0, 1].map(|axis| (0..4).map(|n| weights[n] * numbers[2 * n + axis]).sum())
-    };
-    Vec::from_iter((0..=32).map(point))
-}
-
-fn crosses(one: &[[f64; 2]], other: &[[f64; 2]]) -> bool {
-    let divides = |line: &[[f64; 2]], ends: &[[f64; 2]]| {
-        let ([x, y], [to_x, to_y]) = (line[0], line[1]);
-        let side = |end: [f64; 2]| (to_x - x) * (end[1] - y) - (to_y - y) * (end[0] - x);
-        side(ends[0]) * side(ends[1]) < 0.0
-    };
-    (one.windows(2)).any(|a| other.windows(2).any(|b| divides(a, b) && divides(b, a)))
 }
 
 /// A group can have both a row and a cell.

@@ -11,8 +11,7 @@ pub enum Rule {
     RunningKaasBrokerShowsItsMemory,
     MemoryIncludesTheStaleCopies,
     MemoryIsThatOfTheBroker,
-    EveryMoveHasATrailIfOneHas,
-    NoTrailCrossesAnother,
+    CardHasOneLineAtItsFoot,
     SweepIsDrawn,
     SweepStandsOutInItsPhase,
     NoCoordinatorIsOrange,
@@ -37,7 +36,6 @@ pub enum Rule {
     GroupWithoutBrokerHasNotMoved,
     OnlyTheAssignmentSaysAlive,
     EveryRowHasATitle,
-    ScaleOutChangesNoPin,
     FallbackIsInTheAliveSet,
     // Phases
     OffsetsAreLoadedInOnePhase,

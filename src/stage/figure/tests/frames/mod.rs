@@ -109,7 +109,7 @@ fn check_session(judge: &mut Judge, seed: u64, name: &str, session: &Session, tr
             let figure = drawn(run, &state, WIDE, (true, false));
             let drawing = Drawing::of(&figure);
             cards::check(judge, &session, run, truth, &figure, &drawing);
-            route::check(judge, &session, run, truth.at(run), &figure, &drawing);
+            route::check(judge, run, truth.at(run), &figure, &drawing);
             phases::check(judge, &session, run, &totals[index], &drawing);
             texts::check_skipped_actions(judge, run);
         }

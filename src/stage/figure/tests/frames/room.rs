@@ -14,6 +14,8 @@ use crate::simulated_states::State;
 
 /// Sentences have room for names of this many bytes.
 const ORDINARY_NAME: usize = 14;
+/// The width that a chip needs beside its name for the shortest origin and a symbol.
+const ORIGIN_ROOM: i32 = 76;
 /// A card of this height has room for more than its header.
 const ROOMY_CARD: i32 = 120;
 
@@ -59,7 +61,7 @@ pub fn check(
         }
         let drawing = Drawing::of(card);
         check_bounds(judge, card, &drawing, size);
-        check_rows(judge, run, card, &drawing, size);
+        check_rows(judge, run, card, size);
     }
     // Consumers ask a running broker, and the answer is where the arrow ends.
     for arrow in drawing.of_class("find") {
@@ -99,8 +101,7 @@ fn check_forms(judge: &Judge, drawing: &Drawing, size: (i32, i32)) {
     }
 }
 
-fn check_rows(judge: &Judge, run: &Run, card: &Figure, drawing: &Drawing, size: (i32, i32)) {
-    let headings = Vec::from_iter(drawing.of_class("section"));
+fn check_rows(judge: &Judge, run: &Run, card: &Figure, size: (i32, i32)) {
     for row in &card.parts {
         let Subject::Group(index) = row.subject else {
             continue;
@@ -116,18 +117,19 @@ fn check_rows(judge: &Judge, run: &Run, card: &Figure, drawing: &Drawing, size: 
         if whole.text.is_ascii() && width + 16 <= row.area.width {
             judge.check(Rule::NameThatFitsIsWhole, name.text == whole.text, (size, &name.text));
         }
-        if let Some(from) = group.moved_from.as_ref().filter(|id| id.len() <= ORDINARY_NAME) {
-            let above = headings
-                .iter()
-                .rfind(|heading| lines(heading)[0].1.y < row.area.y)
-                .map(|heading| text(heading));
-            let says = |text: &String| {
-                text.contains(&crate::simulated_states::broker_name(run, from))
-                    || text.contains("two")
-                    || text.contains("两个")
-            };
-            let is_said = above.iter().chain(&drawing.texts).any(says);
-            judge.check(Rule::MovedGroupHasItsOrigin, is_said, (size, &group.id, above));
+        // A harm takes the origin's place, and so does the symbol of a phase.
+        let has_symbol = row.shapes.len() > 2 + drawing.count("origin");
+        let is_taken = drawing.count("harmed") > 0 || (has_symbol && run.phase().is_some());
+        let from = group.moved_from.as_ref().filter(|id| id.len() <= ORDINARY_NAME && !is_taken);
+        if let Some(from) =
+            from.filter(|_| whole.text.is_ascii() && width + ORIGIN_ROOM <= row.area.width)
+        {
+            let name = crate::simulated_states::broker_name(run, from);
+            let number = format!("#{}", name.rsplit('-').next().unwrap());
+            let is_said = drawing
+                .of_class("origin")
+                .any(|own| own.text.ends_with(&name) || own.text.ends_with(&number));
+            judge.check(Rule::MovedGroupHasItsOrigin, is_said, (size, &group.id, &drawing.texts));
         }
     }
 }

@@ -2,27 +2,30 @@
 
 use orrery_figure::{Element, Figure, Subject};
 use orrery_model::base::names::shown;
-use orrery_session::{Action, ActionKind, Run, Scene, SceneBroker};
+use orrery_session::{Run, Scene, SceneBroker};
 
 use super::judge::{Judge, Rule};
 use crate::drawing::Drawing;
 use crate::phrases::Phrase;
 use crate::simulated_states::State;
-use crate::support::*;
 
-const DEAD: Phrase = "{id} is dead, {text}";
-const ALIVE: Phrase = "{id} is alive";
-const PIN_CHANGED: Phrase = "A new pin moved it to {id}";
-const FALLBACK: Phrase = "{text} picks the {text}, {id}";
-const DECISIONS: [Phrase; 5] = [
-    ALIVE,
-    PIN_CHANGED,
-    "Pinned to {id}",
-    "{id} leads it",
-    "{id}, its preferred leader, leads it again",
-];
+const DEAD: Phrase = "No, {id} is dead. {text}";
+const ALIVE: Phrase = "Yes, {id} is alive.";
+const MOVED: Phrase = "It had no pin when it moved. {text}";
+const FALLBACK: Phrase = "No, {text}. The fallback is {id}.";
+const DECISIONS: [Phrase; 4] =
+    [ALIVE, "Yes, to {id}.", "{id} leads it.", "{id}, its preferred leader, leads it again."];
 pub const PHRASES: &[Phrase] =
-    &[DEAD, ALIVE, PIN_CHANGED, FALLBACK, DECISIONS[2], DECISIONS[3], DECISIONS[4]];
+    &[DEAD, ALIVE, MOVED, FALLBACK, DECISIONS[1], DECISIONS[2], DECISIONS[3]];
+
+/// The drawn texts, and the answer to the last question, which only the route's line and its description have.
+fn with_last_answer(figure: &Figure, drawing: &Drawing) -> Vec<String> {
+    let last = figure.parts.iter().filter_map(|part| {
+        let (_, answer) = part.description.strip_prefix("How ")?.rsplit_once("? ")?;
+        Some(answer.split(" Coordinator: ").next()?.to_owned())
+    });
+    drawing.texts.iter().cloned().chain(last).collect()
+}
 
 /// The broker above or below whose card an arrow ends.
 pub fn broker_at<'s>(
@@ -40,15 +43,8 @@ pub fn broker_at<'s>(
     })
 }
 
-pub fn check(
-    judge: &Judge,
-    session: &Session,
-    run: &Run,
-    state: &State,
-    figure: &Figure,
-    drawing: &Drawing,
-) {
-    let (reader, texts) = (&judge.reader, &drawing.texts);
+pub fn check(judge: &Judge, run: &Run, state: &State, figure: &Figure, drawing: &Drawing) {
+    let (reader, texts) = (&judge.reader, &with_last_answer(figure, drawing));
     for [broker, _] in reader.all(DEAD, texts) {
         let is_running = state.running.contains(&broker.into());
         judge.check(Rule::RunningBrokerIsNotCalledDead, !is_running, broker);
@@ -64,23 +60,15 @@ pub fn check(
     let in_file = drawing.of_class("entry").filter(|entry| entry.text == "alive").count();
     judge.check(Rule::OnlyTheAssignmentSaysAlive, count("alive") == in_file, texts);
     if drawing.count("entry") > 0 {
-        let titles = ["assignment.json", "Pins", "Broker set", "Alive set"].map(count);
+        let titles = ["Pins", "Broker set", "Alive set"].map(count);
         judge.check(
             Rule::EveryRowHasATitle,
-            titles == [1; 4] || count("Offsets partition") == 1,
+            titles == [1; 3] || count("Offsets partition") == 1,
             texts,
         );
     }
 
-    let blames_pin = reader.count(&[PIN_CHANGED], texts) > 0;
-    let scales_out = |action: &Arc<Action>| {
-        action.is_setup() || matches!(action.kind, ActionKind::AddBrokers(_))
-    };
-    if session.actions().iter().all(scales_out) {
-        judge.check(Rule::ScaleOutChangesNoPin, !blames_pin, texts);
-    }
-
-    let fallback = reader.all(FALLBACK, texts).pop().map(|[_, _, broker]| broker);
+    let fallback = reader.all(FALLBACK, texts).pop().map(|[_, broker]| broker);
     if let Some((arrow, broker)) = drawing.of_class("route-fallback").next().zip(fallback) {
         let brokers = &run.scene().brokers;
         let mut alive_set = drawing.of_class("entry").skip(brokers.len()).zip(brokers);
@@ -92,13 +80,14 @@ pub fn check(
         judge.check(Rule::FallbackIsInTheAliveSet, is_listed, texts);
     }
 
+    let says_moved = reader.count(&[MOVED], texts) > 0;
     let name = drawing.of_class("route-group").next();
     let mut groups = state.coordinators.iter();
     let traced = groups.find(|(id, _)| name.is_some_and(|name| name.text == shown(id)));
     if traced
         .is_some_and(|(_, broker)| broker.as_ref().is_none_or(|id| !state.running.contains(id)))
     {
-        judge.check(Rule::GroupWithoutBrokerHasNotMoved, !blames_pin, texts);
+        judge.check(Rule::GroupWithoutBrokerHasNotMoved, !says_moved, texts);
     }
     let Some((_, Some(coordinator))) = traced else {
         return;

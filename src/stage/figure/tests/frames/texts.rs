@@ -11,7 +11,7 @@ use crate::phrases::Phrase;
 const OPERATORS: [&str; 3] = ["hashes to", "哈希为", " mod "];
 /// The forms of arithmetic. Each must be found by its operator.
 pub const PHRASES: &[Phrase] =
-    &["The group id hashes to {n}", "组 ID 的哈希为 {n}", "hash mod {n} = {n}"];
+    &["The group id hashes to {text}", "组 ID 的哈希为 {text}", "hash mod {n} = {n}"];
 
 pub fn check_figure(judge: &Judge, drawing: &Drawing) {
     let (found, width) = (collisions(drawing), drawing.area.width);

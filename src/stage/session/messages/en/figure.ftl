@@ -80,49 +80,58 @@ phase-title = { $kind ->
    *[state] { $state }
 }
 phase-sentence = { $kind ->
-    [election] { $broker } becomes the controller.
-    [notice] The controller notices the change.
-    [write] The controller writes assignment.json v{ $version }.
-    [ignore] The brokers ignore that file.
-    [load] The brokers load v{ $version }.
-    [leaders] The offsets partitions get new leaders.
-    [preferred] The preferred leaders return.
-    [sweep] The brokers drop their stale groups.
-    [unswept] The brokers keep their stale groups.
-    [restore] The new coordinators load their groups.
-    [loss] A commit loses offsets of { $group }.
-    [reconnect] The consumers find their new coordinator.
-    [rejoin] The consumers join their groups again.
-    [offsets] The consumers resume at their committed offsets.
-    [resume] The consumers resume.
-    [timer] The { $trigger } expires.
-    [metadata] { $consumer } refreshes its metadata.
-    [request] The coordinator receives { $trigger }.
-    [heartbeat] A heartbeat tells the other members to rejoin.
-    [revoke] { $consumer } gives up partitions.
-    [owners] The partitions get their new owners.
-    [commit] The coordinator stores the offsets.
-    [rejection] The broker rejects the request.
-    [held] A rebalance begins.
-   *[state] { $state ->
-        [PreparingRebalance] A rebalance begins.
-        [CompletingRebalance] All members have joined.
-        [Stable] The group is stable again.
-        [Assigning] The coordinator computes a new assignment.
-        [Reconciling] The members move towards the new assignment.
-        [Empty] The group has no members left.
-       *[other] The group is deleted.
+    [election] { $broker } becomes the controller
+    [notice] The controller notices the change
+    [write] The controller writes assignment.json
+    [ignore] Brokers ignore the file
+    [load] Brokers load the file
+    [leaders] Leaders of offsets partitions change
+    [preferred] Preferred leaders return
+    [sweep] Brokers sweep their former groups from memory
+    [unswept] Stale groups stay in memory
+    [restore] The new coordinators load their groups
+    [loss] A commit loses offsets of { $group }
+    [reconnect] Consumers find their new coordinator
+    [rejoin] { $order ->
+        [last] The last consumers
+       *[all] Consumers
+    } find their coordinator and rejoin
+    [offsets] { $order ->
+        [last] The last consumers
+       *[all] Consumers
+    } resume{ $delay ->
+        [initial] , after the initial rebalance delay
+       *[none] {""}
     }
+    [resume] { $order ->
+        [last] The last consumers
+       *[all] Consumers
+    } resume{ $delay ->
+        [initial] , after the initial rebalance delay
+       *[none] {""}
+    }
+    [timer] The { $trigger } expires
+    [metadata] { $consumer } refreshes its metadata
+    [request] The coordinator receives { $trigger }
+    [heartbeat] A heartbeat tells the other members to rejoin
+    [revoke] { $consumer } gives up partitions
+    [owners] The partitions get their new owners
+    [commit] The coordinator stores the offsets
+    [rejection] The broker rejects the request
+   *[state] { $state ->
+        [PreparingRebalance] A rebalance begins
+        [CompletingRebalance] All members have joined
+        [Stable] The rebalance is complete
+        [Assigning] The coordinator computes a new assignment
+        [Reconciling] Members move towards the new assignment
+        [Empty] The group has no members left
+       *[other] The group is deleted
+    } ({ $state })
 }
-told-moves = { $title } { $count ->
-    [0] No group moves.
-    [one] 1 group moves.
-   *[other] { $count } groups move.
-}
-told-pins = { $title }{ $count ->
-    [0] {""}
-    [one] {" "}It pins 1 more group to its broker.
-   *[other] {" "}It pins { $count } more groups to their brokers.
+told-moves = { $title }, and { $count ->
+    [0] no group moves
+    [one] 1 group moves
+   *[other] { $count } groups move
 }
 told-kill = Broker { $name } crashes.
 told-stop = Broker { $name } shuts down.
@@ -413,12 +422,20 @@ outcome-would-fail = { $count ->
 
 ## Answers: why groups move or stay
 
-outcome-rehashed = The number of hash slots changed, which moves groups that are not pinned yet.
+outcome-rehashed = The hash now chooses among { $count } brokers instead of { $before }, so it sends groups to other brokers. Pins would have kept them in place.
+outcome-fell-back = The hash still selects { $broker }. It is { $health ->
+    [alive] not listed as alive
+   *[other] { $health }
+}, so a fallback stands in.
+outcome-fell-back-together = All groups of a slot have the same fallback.
+outcome-returned = The hash selects { $broker }, which is alive again, and no pin keeps these groups elsewhere.
+outcome-placed-by-pins = A pin in assignment.json overrides the hash, so its group goes to the broker that it names.
+outcome-placed-by-hash = Without a pin to an alive broker, a group goes where its hash leads, or else to the fallback.
 outcome-shrunk = The hash now divides by { $brokers }, so { $count ->
     [one] 1 group has
    *[other] { $count } groups have
 } also left a broker that remains.
-outcome-moves-rebalance = Each moved group rebalances, with an initial delay of 3 s.
+outcome-moves-rebalance = kaas keeps members only in memory, so each moved group rebalances, with an initial delay of 3 s.
 outcome-rehashed-early = At { $count } brokers, the controller rehashed the unpinned groups and pinned them; adding all brokers at once can place them differently.
 outcome-emptied = No group is left on { $brokers }.
 outcome-stay-empty = { $count ->
@@ -627,15 +644,13 @@ brief-offsets-risk = { $count ->
     [proposal] with this design
    *[kaas] on real kaas { $version }
 }.
-brief-not-lost = { $count ->
+brief-not-lost = { $cause } { $count ->
     [one] It
    *[other] They
-} lost none in this run. A loss needs a commit before the first JoinGroup.
-brief-not-lost-stale = { $count ->
-    [one] It
-   *[other] They
-} lost none in this run. A commit before the first JoinGroup would write back the coordinator's stale cache.
-brief-pod-leaves = A real restart can cause further moves, because a replaced pod can leave the broker list.
+} lost none in this run.
+brief-risk-unread = An early commit would overwrite offsets that the new coordinator has not read.
+brief-risk-stale = The new coordinator may still have older offsets, and write them back.
+brief-risk-pod = A replaced pod can leave the broker list, which causes further moves.
 releases-differ = kaas { $new } first differs from { $old } at action { $number }, “{ $action }”. { $what ->
     [offsets] It leaves other offsets stored.
     [errors] A request gets another error code.

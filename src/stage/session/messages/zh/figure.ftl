@@ -76,47 +76,57 @@ phase-title = { $kind ->
    *[state] { $state }
 }
 phase-sentence = { $kind ->
-    [election] { $broker } 成为控制器。
-    [notice] 控制器发现了变化。
-    [write] 控制器写入 assignment.json v{ $version }。
-    [ignore] 各 broker 忽略了该文件。
-    [load] 各 broker 加载 v{ $version }。
-    [leaders] Offset 分区选出新的 leader。
-    [preferred] 首选 leader 回归。
-    [sweep] 各 broker 丢弃其残留组。
-    [unswept] 各 broker 保留了残留组。
-    [restore] 新的协调器加载其消费者组。
-    [loss] 一次提交使 { $group } 丢失了 Offset。
-    [reconnect] 消费者找到了新的协调器。
-    [rejoin] 消费者重新加入各自的组。
-    [offsets] 消费者从已提交的 Offset 恢复消费。
-    [resume] 消费者恢复消费。
-    [timer] { $trigger }到期。
-    [metadata] { $consumer } 刷新元数据。
-    [request] 协调器收到 { $trigger }。
-    [heartbeat] 心跳通知其他成员重新加入。
-    [revoke] { $consumer } 交出分区。
-    [owners] 分区有了新的所有者。
-    [commit] 协调器保存 Offset。
-    [rejection] Broker 拒绝了该请求。
-    [held] 重平衡开始。
+    [election] { $broker } 成为控制器
+    [notice] 控制器发现变化
+    [write] 控制器写入 assignment.json
+    [ignore] 各 broker 忽略该文件
+    [load] 各 broker 加载该文件
+    [leaders] Offset 分区选出新的 leader
+    [preferred] 首选 leader 回归
+    [sweep] 各 broker 从内存中清理迁出的组
+    [unswept] 残留组仍留在内存中
+    [restore] 新的协调器加载其消费者组
+    [loss] 一次提交使 { $group } 丢失了 Offset
+    [reconnect] 消费者找到新的协调器
+    [rejoin] { $order ->
+        [last] 最后一批消费者
+       *[all] 消费者
+    }找到协调器并重新加入
+    [offsets] { $order ->
+        [last] 最后一批消费者
+       *[all] 消费者
+    }{ $delay ->
+        [initial] 在重平衡的初始延迟之后
+       *[none] {""}
+    }恢复消费
+    [resume] { $order ->
+        [last] 最后一批消费者
+       *[all] 消费者
+    }{ $delay ->
+        [initial] 在重平衡的初始延迟之后
+       *[none] {""}
+    }恢复消费
+    [timer] { $trigger }到期
+    [metadata] { $consumer } 刷新元数据
+    [request] 协调器收到 { $trigger }
+    [heartbeat] 心跳通知其他成员重新加入
+    [revoke] { $consumer } 交出分区
+    [owners] 分区有了新的所有者
+    [commit] 协调器保存 Offset
+    [rejection] Broker 拒绝该请求
    *[state] { $state ->
-        [PreparingRebalance] 重平衡开始。
-        [CompletingRebalance] 所有成员都已加入。
-        [Stable] 该组恢复稳定。
-        [Assigning] 协调器计算新的分配方案。
-        [Reconciling] 成员向新的分配方案过渡。
-        [Empty] 该组已没有成员。
-       *[other] 该组被删除。
-    }
+        [PreparingRebalance] 重平衡开始
+        [CompletingRebalance] 所有成员都已加入
+        [Stable] 重平衡完成
+        [Assigning] 协调器计算新的分配方案
+        [Reconciling] 成员向新的分配方案过渡
+        [Empty] 该组已没有成员
+       *[other] 该组被删除
+    }（{ $state }）
 }
-told-moves = { $title }{ $count ->
-    [0] 没有组迁移。
-   *[other] { $count } 个组迁移。
-}
-told-pins = { $title }{ $count ->
-    [0] {""}
-   *[other] 它又把 { $count } 个组固定到各自的 broker。
+told-moves = { $title }，{ $count ->
+    [0] 没有组迁移
+   *[other] { $count } 个组迁移
 }
 told-kill = Broker { $name } 崩溃。
 told-stop = Broker { $name } 关闭。
@@ -354,9 +364,18 @@ outcome-would-fail = 将有 { $count } 个组无法提交。
 
 ## Answers: why groups move or stay
 
-outcome-rehashed = 哈希槽位数变了，尚未固定的组因此迁移。
+outcome-rehashed = 哈希现在从 { $count } 个 broker 而不是 { $before } 个中选择，因此把组分到了别的 broker。若有固定项，它们就会留在原处。
+outcome-fell-back = 哈希仍然选中 { $broker }。它{ $health ->
+    [alive] 未被标记为存活
+    [draining] 正在排空
+   *[dead] 已宕机
+}，因此由后备接替。
+outcome-fell-back-together = 同一槽位的组有相同的后备。
+outcome-returned = 哈希选中的 { $broker } 已恢复存活，也没有固定项把这些组留在别处。
+outcome-placed-by-pins = assignment.json 中的固定项优先于哈希，因此组会去它指定的 broker。
+outcome-placed-by-hash = 没有指向存活 broker 的固定项时，组会去哈希选中的 broker，否则去后备。
 outcome-shrunk = 哈希的除数变为 { $brokers }，因此还有 { $count } 个组离开了保留下来的 broker。
-outcome-moves-rebalance = 每个迁移的组都要重平衡，初始延迟为 3 秒。
+outcome-moves-rebalance = kaas 只在内存中保存成员，因此每个迁移的组都要重平衡，初始延迟为 3 秒。
 outcome-rehashed-early = 扩到 { $count } 个 broker 时，控制器对未固定的组重新哈希并将其固定；一次添加全部 broker 的结果可能不同。
 outcome-emptied = { $brokers } 上已没有组。
 outcome-stay-empty = { $brokers } 没有分到组：{ $reason }
@@ -501,9 +520,13 @@ brief-offsets-risk = { $design ->
     [rewound] 被回退
    *[either] 被抹掉或回退
 }。
-brief-not-lost = 这 { $count } 个组在本次运行中没有丢失。提交先于第一个 JoinGroup 到达时才会丢失。
-brief-not-lost-stale = 这 { $count } 个组在本次运行中没有丢失。先于第一个 JoinGroup 到达的提交会把协调器的过期缓存写回。
-brief-pod-leaves = 真实的重启可能引起更多迁移，因为被替换的 Pod 可能离开 broker 列表。
+brief-not-lost = { $cause }本次运行中{ $count ->
+    [1] 它
+   *[other] 它们
+}没有丢失。
+brief-risk-unread = 过早的提交会覆盖新协调器尚未读取的 Offset。
+brief-risk-stale = 新协调器可能仍缓存着较旧的 Offset，并把它们写回。
+brief-risk-pod = 被替换的 Pod 可能暂时离开 broker 列表，从而引起更多迁移。
 releases-differ = kaas { $new } 与 { $old } 最先在第 { $number } 个操作“{ $action }”处不同。{ $what ->
     [offsets] 保存的 Offset 不同。
     [errors] 有请求得到不同的错误码。

@@ -7,15 +7,17 @@ use orrery_model::protocol::version::Version;
 
 const SEPARATORS: [char; 6] = [',', ';', '\t', '，', '；', '、'];
 
-/// Reads ids that are separated by line breaks, commas, semicolons or tabs. In a text of one line, spaces separate them too.
+/// Reads ids that are separated by line breaks, commas, semicolons or tabs. Spaces separate them too, if most lines have one.
 ///
 /// Surrounding white space is dropped. JSON strings, on lines of their own or in an array, are exact.
 #[must_use]
 pub fn parse_group_ids(text: &str) -> Vec<Arc<str>> {
     let text = text.trim();
-    let is_one_line = !text.contains('\n');
+    let lines = text.lines().map(str::trim).filter(|line| !line.is_empty());
+    let spaced = lines.clone().filter(|line| line.contains(' ') && !line.starts_with('"'));
+    let splits_words = 2 * spaced.count() > lines.count();
     let plain = |line: &str| {
-        let ids = line.split(|c| SEPARATORS.contains(&c) || (is_one_line && c == ' '));
+        let ids = line.split(|c| SEPARATORS.contains(&c) || (splits_words && c == ' '));
         let ids = ids.map(str::trim).filter(|id| !id.is_empty());
         Vec::from_iter(ids.map(|id| serde_json::from_str(id).unwrap_or_else(|_| Arc::from(id))))
     };

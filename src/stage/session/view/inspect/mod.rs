@@ -42,7 +42,7 @@ pub use offsets_file::{FileUse, OffsetsFileSummary, last_file_use, offsets_file}
 pub use partitions::{OwnerReason, PartitionOwner, partition_owners};
 pub use pending::{Pending, pending_for_broker, pending_for_group, session_ends};
 pub use pin_origin::pin_origin;
-pub use placement::{Placement, fallback_rule, placement};
+pub use placement::{Placement, placement};
 pub use reconciliation::{MemberProgress, consumer_group, group_type};
 pub use turnover::{Turnover, turnovers};
 pub use waiting::waiting_for;

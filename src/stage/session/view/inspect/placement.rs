@@ -99,7 +99,7 @@ fn hash_steps(view: &View, group: &str) -> Vec<Message> {
 
 /// How the fallback picks one of the alive brokers for a group, if the hash selects a broker that is not alive.
 #[must_use]
-pub fn fallback_rule(view: &View, group: &str) -> Option<Message> {
+fn fallback_rule(view: &View, group: &str) -> Option<Message> {
     let route = view.route(group);
     let rule = Message::new(keys::INSPECT_FALLBACK_RULE)
         .with("position", route.alternate? + 1)

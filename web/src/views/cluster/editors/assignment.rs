@@ -112,7 +112,10 @@ impl Controls {
                     self.on_select.emit(Some(Selection::Group(pin.group.clone())));
                 }
             }
-            CodeEvent::Apply(text) => self.apply(&text, true),
+            CodeEvent::Apply(text) if *text != *self.content.file || self.is_ignored() => {
+                self.apply(&text, true)
+            }
+            CodeEvent::Apply(_) => {}
         }
     }
 
@@ -160,6 +163,7 @@ impl Controls {
             let is_raised = raise_version && check.raised_version != check.version;
             self.raised_to.set(is_raised.then_some(check.raised_version));
             self.discard();
+            self.content.applied(text, &self.submitter.document);
         }
     }
 
@@ -181,8 +185,10 @@ impl Controls {
             if let Ok(text) =
                 inspect::insert_pin(&controls.content.text, group.clone(), broker.clone())
             {
+                inspect::pin_locations(&text)
+                    .iter()
+                    .for_each(|pin| controls.go_to(pin.broker, true));
                 controls.content.edit(Same::new(text));
-                dom::focus(".editor-code");
             }
         });
         Some(html! {
@@ -204,6 +210,10 @@ impl Controls {
     fn file_status(&self) -> FileStatus {
         let cluster = self.submitter.document.primary().simulation().system().kaas();
         cluster.map_or(FileStatus::Unreadable, |cluster| inspect::file_status(cluster))
+    }
+
+    fn is_ignored(&self) -> bool {
+        matches!(self.file_status(), FileStatus::NotNewer(_) | FileStatus::StaleEpoch(_))
     }
 
     fn status(&self) -> Html {
@@ -288,9 +298,7 @@ impl Controls {
 
     fn buttons(&self) -> Html {
         let (is_valid, is_edited) = (self.content.check.is_ok(), self.content.is_edited());
-        let is_ignored =
-            || matches!(self.file_status(), FileStatus::NotNewer(_) | FileStatus::StaleEpoch(_));
-        let can_raise = is_valid && (is_edited || is_ignored());
+        let can_raise = is_valid && (is_edited || self.is_ignored());
         let apply = |raise| {
             self.callback(move |controls, _: MouseEvent| {
                 controls.apply(&controls.content.text, raise)
@@ -305,7 +313,7 @@ impl Controls {
     }
 }
 
-/// The first field that brokers ignore, and the first pin for a group that does not exist.
+/// The first field that brokers ignore, and the first listed broker and pinned group that do not exist.
 fn unknown_names(check: &AssignmentCheck) -> Vec<String> {
     let warning = |key, name: &str, likely: Option<&str>, count: usize| {
         let suggestion =
@@ -313,14 +321,19 @@ fn unknown_names(check: &AssignmentCheck) -> Vec<String> {
         let warning = say(key).name("name", name).count("others", count - 1).text();
         format!("{warning} {}", suggestion.unwrap_or_default())
     };
-    let (fields, groups) = (&check.unknown_fields, &check.unknown_groups);
+    let fields = &check.unknown_fields;
     let field = fields
         .first()
         .map(|(path, likely)| warning(keys::EDITOR_UNKNOWN_FIELD, path, *likely, fields.len()));
-    let group = groups.first().map(|(id, likely)| {
-        warning(keys::EDITOR_UNKNOWN_GROUP, id, likely.as_deref(), groups.len())
+    let ids = [
+        (keys::EDITOR_UNKNOWN_ENTRY, &check.unknown_entries),
+        (keys::EDITOR_UNKNOWN_GROUP, &check.unknown_groups),
+    ];
+    let ids = ids.into_iter().filter_map(|(key, all)| {
+        let (id, likely) = all.first()?;
+        Some(warning(key, id, likely.as_deref(), all.len()))
     });
-    field.into_iter().chain(group).collect()
+    field.into_iter().chain(ids).collect()
 }
 
 fn located(note: &Note) -> String {

@@ -1,13 +1,14 @@
 //! The text in the `assignment.json` editor: the user's draft, or else the file on the volume.
 
+use std::cell::RefCell;
 use std::rc::Rc;
 
 use orrery_model::base::json::{JsonError, Pos};
 use orrery_model::base::sort::Sort;
 use orrery_model::kaas::cluster::ASSIGNMENT;
 use orrery_model::protocol::design::Rules;
-use orrery_session::AssignmentCheck;
 use orrery_session::view::inspect::{self, PinLocation};
+use orrery_session::{ActionKind, AssignmentCheck};
 use yew::prelude::*;
 
 use crate::app::document::Document;
@@ -26,6 +27,12 @@ pub struct Note {
     pub text: String,
 }
 
+/// The last text that was applied, and the number of actions before it.
+struct Applied {
+    text: Same<String>,
+    actions: usize,
+}
+
 /// The text and what the core says about it.
 #[derive(Clone)]
 pub struct AssignmentText {
@@ -36,9 +43,10 @@ pub struct AssignmentText {
     /// The file on the volume, indented if it is valid.
     pub file: Same<String>,
     draft: UseStateHandle<Option<Same<String>>>,
+    applied: Rc<RefCell<Option<Applied>>>,
 }
 
-/// The draft is stored with the document. Only Apply and Discard end it.
+/// The draft is stored with the document. Only Apply and Discard end it, and Undo after Apply brings it back.
 #[hook]
 pub fn use_assignment_text(document: &Document) -> AssignmentText {
     let run = document.primary();
@@ -59,7 +67,17 @@ pub fn use_assignment_text(document: &Document) -> AssignmentText {
     let check = use_memo((text.clone(), SameArc(run.scene().clone())), |(text, _)| {
         document.check_assignment(text)
     });
-    AssignmentText { text, notes, pins, check, file, draft }
+    let is_written =
+        document.actions().last().is_some_and(|last| last.kind == ActionKind::WriteAssignment);
+    let content =
+        AssignmentText { text, notes, pins, check, file, draft, applied: use_mut_ref(|| None) };
+    use_effect_with((document.actions().len(), document.can_redo(), is_written), {
+        let content = content.clone();
+        move |(actions, can_redo, is_written)| {
+            content.follow_history(*actions, *can_redo, *is_written)
+        }
+    });
+    content
 }
 
 impl AssignmentText {
@@ -73,8 +91,29 @@ impl AssignmentText {
         self.draft.set(draft);
     }
 
+    /// Ends the draft for good.
     pub fn discard(&self) {
+        self.applied.take();
         self.edit(self.file.clone());
+    }
+
+    /// Notes the text that was written to `document`, which does not have that action yet.
+    pub fn applied(&self, text: &str, document: &Document) {
+        let applied =
+            Applied { text: Same::new(text.to_owned()), actions: document.actions().len() };
+        self.applied.replace(Some(applied));
+    }
+
+    /// Undo brings the applied text back as a draft, and Redo ends that again.
+    fn follow_history(&self, actions: usize, can_redo: bool, is_written: bool) {
+        let Some(applied) = &*self.applied.borrow() else { return };
+        match &*self.draft {
+            None if can_redo && actions == applied.actions => self.edit(applied.text.clone()),
+            Some(draft) if *draft == applied.text && is_written && actions > applied.actions => {
+                self.edit(self.file.clone());
+            }
+            _ => {}
+        }
     }
 
     pub fn pin_of(&self, group: &str) -> Option<&PinLocation> {

@@ -34,7 +34,7 @@ use crate::widgets::tabs::Segmented;
 /// Runs that would have less are shown one at a time.
 const SHARE_HEIGHT_MIN: i32 = 250;
 /// With less, the route of a compared run would crowd out the groups that differ.
-const ROUTED_HEIGHT_MIN: i32 = 350;
+const ROUTED_HEIGHT_MIN: i32 = 440;
 /// With less, a card has no room for its count.
 const HEIGHT_PER_BROKER: i32 = 9;
 /// The style sheet has the same.
@@ -43,6 +43,7 @@ const SWITCH_HEIGHT: i32 = 36;
 const CAPTION_HEIGHT: i32 = 36;
 /// In less room, the link to a group's figure stands beside the group's name and does not repeat it.
 const NAMED_LINK_WIDTH: i32 = 100;
+const NAMED_LINK_BYTES_MAX: usize = 12;
 
 /// A table needs less room than a figure.
 const TABLE_HEIGHTS: Heights = (240, 480);
@@ -103,9 +104,8 @@ pub fn ClusterFigures(
         && document.primary().scene().unavailable().next().is_none()
         && !has_later_actions(document);
     let scenes = Vec::from_iter(runs.iter().map(|shown| shown.run.shared_scene()));
-    let has_route = options.comparison.is_none()
-        || !selected.groups.is_empty()
-        || !(1..ROUTED_HEIGHT_MIN).contains(&height);
+    let has_route =
+        count == 1 || !selected.groups.is_empty() || !(1..ROUTED_HEIGHT_MIN).contains(&height);
     let motion_ms = document.motion_ms().unwrap_or(travel::MOTION_MS);
     let is_shown = |index: usize| !has_switch || index == current;
     let sections = runs.iter().enumerate().filter(|(index, _)| is_shown(*index)).map(|(_, shown)| {
@@ -330,11 +330,9 @@ impl Parts<'_> {
                 let class = classes!("link", "cluster-open", (id != drawn).then_some("aside"));
                 let label =
                     say(keys::CLUSTER_OPEN_GROUP).arg("group", names::clipped(id, 33)).text();
-                let text = match area.width < NAMED_LINK_WIDTH {
+                let text = match area.width < NAMED_LINK_WIDTH || id.len() > NAMED_LINK_BYTES_MAX {
                     true => t(keys::CLUSTER_OPEN),
-                    false => {
-                        say(keys::CLUSTER_OPEN_NAMED).arg("group", names::clipped(id, 22)).text()
-                    }
+                    false => say(keys::CLUSTER_OPEN_NAMED).arg("group", names::shown(id)).text(),
                 };
                 let id = id.clone();
                 let onclick = groups.on_open.reform(move |_| id.clone());

@@ -9,14 +9,15 @@ use orrery_session::{Edit, Scene, SceneBroker};
 use yew::prelude::*;
 
 use super::actions::remove;
-use super::pins::{NewPins, Pins};
+use super::pins::Pins;
 use crate::app::document::DocumentAction;
 use crate::app::messages::{Key, keys, say, t, tell};
 use crate::app::names;
 use crate::views::cluster::state::{Editor, Setting};
 use crate::widgets::figure;
-use crate::widgets::menu::{Menu, MenuItem, MenuMore};
+use crate::widgets::menu::{Menu, MenuItem};
 use crate::widgets::same::SameArc;
+use crate::widgets::ui;
 
 /// What the controls of the file show and change.
 #[derive(Clone, PartialEq)]
@@ -42,14 +43,13 @@ impl FileControls {
                 let onclick = self.on_setting.reform(|_| Setting::Editor(Some(Editor::Assignment)));
                 html! { <button type="button" class="link" {onclick}>{ t(keys::CLUSTER_EDIT) }</button> }
             }
-            Subject::AddBroker => {
-                let onclick = self.edit(Edit::AddBroker(None)).reform(|_| ());
-                html! { <button type="button" class="btn file-add file-add-broker" {onclick}>{ t(keys::CLUSTER_ADD_BROKER) }</button> }
+            Subject::SlotAction(index) => {
+                let remove = button(
+                    self.removal(broker(index)),
+                    self.has_kaas_rules.then_some(keys::CLUSTER_REMOVE_HINT),
+                );
+                html! { <div class="file-slot">{ remove }{ ui::icon("x") }</div> }
             }
-            Subject::SlotAction(index) => button(
-                self.removal(broker(index)),
-                self.has_kaas_rules.then_some(keys::CLUSTER_REMOVE_HINT),
-            ),
             Subject::AliveAction(index) => {
                 let drains = broker(index).health == Health::Alive;
                 button(
@@ -57,14 +57,14 @@ impl FileControls {
                     (drains && self.has_kaas_rules).then_some(keys::CLUSTER_SWITCH_HINT),
                 )
             }
-            Subject::EditAssignment(FileControl::AddPin(index)) => html! {
-                <Menu label={naming(keys::CLUSTER_PIN_TO, broker(index))} text={t(keys::CLUSTER_ADD_PIN)} class="file-add">
-                    <NewPins file={self.clone()} broker={*index} />
-                </Menu>
-            },
-            Subject::EditAssignment(FileControl::Pins(index)) => html! {
-                <Menu label={self.pins_label(*index)} text="" class="file-menu"><Pins file={self.clone()} broker={*index} /></Menu>
-            },
+            Subject::EditAssignment(FileControl::Pins) => {
+                let label = t(if self.scene.pinned > 0 {
+                    keys::CLUSTER_EDIT_PINS
+                } else {
+                    keys::CLUSTER_ADD_PIN
+                });
+                html! { <Menu text={label.clone()} {label} class="file-pins"><Pins file={self.clone()} /></Menu> }
+            }
             Subject::EditAssignment(FileControl::InputMenu(input)) => html! {
                 <Menu label={tell(&input.title().into())} text="" class="file-menu"><Entries file={self.clone()} input={*input} /></Menu>
             },
@@ -74,12 +74,6 @@ impl FileControls {
         let key = match subject {
             Subject::SlotAction(index) => format!("slot {}", broker(index).id),
             Subject::AliveAction(index) => format!("alive {}", broker(index).id),
-            Subject::EditAssignment(FileControl::AddPin(index)) => {
-                format!("pin {}", broker(index).id)
-            }
-            Subject::EditAssignment(FileControl::Pins(Some(index))) => {
-                format!("pins {}", broker(index).id)
-            }
             other => format!("{other:?}"),
         };
         Some(figure::named_controls(&key, area, control))
@@ -87,13 +81,6 @@ impl FileControls {
 
     pub fn edit(&self, edit: Edit) -> Callback<()> {
         self.on_action.reform(move |()| edit.clone().into())
-    }
-
-    fn pins_label(&self, broker: Option<usize>) -> String {
-        match broker {
-            Some(index) => naming(keys::CLUSTER_PINS_OF, &self.scene.brokers[index]),
-            None => t(keys::CLUSTER_PINS_UNKNOWN),
-        }
     }
 
     fn removal(&self, broker: &SceneBroker) -> Effect {
@@ -150,19 +137,10 @@ struct EntriesProps {
 /// The entries of a row, for a figure that has no room for them.
 #[component]
 fn Entries(EntriesProps { file, input }: &EntriesProps) -> Html {
-    let (scene, brokers) = (&file.scene, &file.scene.brokers);
+    let brokers = &file.scene.brokers;
     let item = |(label, on_select): Effect| html! { <MenuItem {label} {on_select} /> };
-    let pins = |broker: Option<usize>| html! { <MenuMore label={file.pins_label(broker)}><Pins file={file.clone()} {broker} /></MenuMore> };
     match input {
-        Input::Pins => html! {
-            <>
-                for (index, broker) in brokers.iter().enumerate() {
-                    <MenuMore label={naming(keys::CLUSTER_PIN_TO, broker)}><NewPins file={file.clone()} broker={index} /></MenuMore>
-                    if broker.pinned > 0 { { pins(Some(index)) } }
-                }
-                if scene.unplaced.iter().any(|index| scene.groups[*index].pinned) { { pins(None) } }
-            </>
-        },
+        Input::Pins => html! { <Pins file={file.clone()} /> },
         Input::BrokerSet => html! {
             <>
                 { item((t(keys::CLUSTER_KEY_ADD_BROKER), file.edit(Edit::AddBroker(None)))) }

@@ -25,7 +25,7 @@ pub fn ClusterStage(Stacked { stage, runs, frame }: &Stacked) -> Html {
     let [above, taken] = [filter::LINE_HEIGHT, *filter_height]
         .map(|height| if has_filter { height + GAP } else { 0 });
     let (least, most) = cluster::use_heights(stage, runs, *frame);
-    let of_chart = placement::use_heights(runs, *frame);
+    let of_chart = placement::use_heights(stage, runs, *frame);
     let (figure, chart) = use_arrangement(
         stage,
         frame.height,

@@ -36,15 +36,17 @@ pub fn OwnershipChart(
 ) -> Html {
     let workload = stage.options.workload;
     let tracks = Same(use_memo(
-        (histories.clone(), workload, stage.stretch()),
-        |(histories, workload, stretch)| {
+        (histories.clone(), workload, stage.stretch(), stage.document.first_action()),
+        |(histories, workload, stretch, first_action)| {
             let track = |(title, ownership): &(String, Arc<Ownership>)| {
                 let title = if histories.len() == 1 {
                     tell(&chart::title_of(group))
                 } else {
                     title.clone()
                 };
-                Track::new(title, ownership.clone(), *workload).within(stretch.clone())
+                Track::new(title, ownership.clone(), *workload)
+                    .within(stretch.clone())
+                    .since(first_action.clone())
             };
             histories.iter().map(track).collect::<Vec<_>>()
         },

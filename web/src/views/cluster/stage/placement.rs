@@ -15,10 +15,17 @@ use crate::widgets::same::Same;
 
 /// The heights of the chart of all runs.
 #[hook]
-pub fn use_heights(runs: &[ShownRun], frame: Frame) -> Heights {
-    *use_memo((placements(runs), frame.width), |(own, _)| {
-        placement::height_range(frame, &Vec::from_iter(own.iter().map(|placement| &*placement.0)))
-    })
+pub fn use_heights(stage: &StageProps, runs: &[ShownRun], frame: Frame) -> Heights {
+    *use_memo(
+        (placements(runs), stage.document.has_several_actions(), frame.width),
+        |(own, is_several, _)| match is_several {
+            true => placement::height_range(
+                frame,
+                &Vec::from_iter(own.iter().map(|placement| &*placement.0)),
+            ),
+            false => placement::bars_height_range(own.len()),
+        },
+    )
 }
 
 #[derive(PartialEq, Properties)]

@@ -16,10 +16,11 @@ pub fn laid_out(
     (links, risk_link): (Html, Html),
     is_open: &UseStateHandle<bool>,
 ) -> (Html, Html) {
+    let split = brief.and_then(|brief| brief.reason.as_ref());
     let top = html! {
         <>
             { brief.map_or_else(|| answer::conclusion(told, "h1"), |brief| conclusion(told, brief)) }
-            if let Some(reason) = &told.reason { <p class="answer-reason">{ answer::text(told, reason) }</p> }
+            if let Some(reason) = split.map(|(why_moved, _)| why_moved).or(told.reason.as_ref()) { <p class="answer-reason">{ answer::text(told, reason) }</p> }
             if let Some(brief) = brief {
                 // They change with the followed group, which must not repeat the whole headline.
                 <div class="story-costs" aria-live="off">{ for brief.costs.iter().map(main_cost) }</div>
@@ -34,7 +35,9 @@ pub fn laid_out(
     let has_more_costs = brief.is_some() && !told.costs.rows.is_empty();
     let limits = brief.map_or(&told.limits, |brief| &brief.limits);
     let names = brief.and_then(|brief| brief.exposed_names.as_ref());
-    let notes = Vec::from_iter(told.notes.iter().chain(names));
+    let rest = split.map(|(_, rest)| (rest, Some("reason-rest")));
+    let others = told.notes.iter().chain(names).map(|note| (note, None));
+    let notes = Vec::from_iter(rest.into_iter().chain(others));
     let details = html! {
         <>
             if let Some(brief) = brief {
@@ -53,7 +56,7 @@ pub fn laid_out(
                 }
             </div>
             if is_open && has_more_costs { { answer::costs(&told.costs) } }
-            if is_open && !notes.is_empty() { <ul class="answer-notes">for note in notes { <li>{ answer::text(told, note) }</li> }</ul> }
+            if is_open && !notes.is_empty() { <ul class="answer-notes">for (note, class) in notes { <li {class}>{ answer::text(told, note) }</li> }</ul> }
         </>
     };
     (top, details)

@@ -110,9 +110,6 @@ pub(super) fn links(props: &HeadlineProps) -> Html {
         outcome.effects.failed_consumers.first(),
         Some((_, ErrorCode::UnsupportedVersion))
     );
-    // A broker lists its moved groups first.
-    let firsts = scene.brokers.iter().filter_map(|broker| broker.groups.first());
-    let moved = firsts.map(|index| &scene.groups[*index]).find(|group| group.moved);
     html! {
         <>
             if let Some(hint) = hint { <p>{ t(hint) }</p> }
@@ -122,8 +119,6 @@ pub(super) fn links(props: &HeadlineProps) -> Html {
                 }
             } else if is_unsupported {
                 { act(keys::PROTOCOL_SHOW_KAFKA, DocumentAction::Show(Systems::Kafka)) }
-            } else if let Some(group) = moved.filter(|_| props.group.is_none()) {
-                { explain(t(keys::STORY_WHY), &group.id) }
             }
         </>
     }

@@ -34,7 +34,7 @@ pub struct ActionResult {
     /// The session once the action has had its effect.
     pub session: Session,
     pub headline: Option<session::Headline>,
-    /// The group whose route is drawn and whose costs come first.
+    /// The group whose route is drawn.
     pub followed: Option<Arc<str>>,
     /// Until the first edit of a real cluster, what its verdict finds.
     pub diagnosed: Option<Same<Diagnosed>>,
@@ -114,8 +114,7 @@ pub fn use_action_result(
                 .and_then(|id| Some(&session.primary().scene().group(id)?.id));
             let followed = chosen.or(affected).or(kept).or(next).cloned();
             history.insert(actions, followed.clone());
-            // A scenario as it was opened has the answer of `run`.
-            let first = followed.as_deref().filter(|_| chosen.is_some() || session.can_undo());
+            let first = chosen.map(|id| &**id);
             let headline = session.headline_following(group.as_deref(), first);
             let early_commit = (headline.as_ref())
                 .and_then(|told| session.early_commit(told, followed.as_deref()));

@@ -1,4 +1,4 @@
-//! A group as a named row of a card.
+//! A group as a chip with its name, its origin and one mark.
 
 use std::collections::BTreeSet;
 
@@ -6,13 +6,15 @@ use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 use orrery_model::protocol::group::GroupState;
 use orrery_session::view::inspect::Activity;
-use orrery_session::{SceneBroker, SceneGroup};
+use orrery_session::{SceneBroker, SceneGroup, broker_prefix};
 
 use super::harm::Harm;
+use super::rows::{Row, longest_name};
 use super::sweep::Fate;
 use super::symbol::Symbol;
 use super::{Context, risk};
 use crate::draw::{Area, CHIP_RADIUS, Colour, LABEL_GAP, Shape, TEXT_SIZE, Text};
+use crate::route::naming;
 use crate::{Figure, Mark, Subject, keys};
 
 const INSET: i32 = 7;
@@ -20,19 +22,69 @@ const SYMBOL_WIDTH: i32 = 14;
 /// The least distance between a name and its symbol.
 const SYMBOL_GAP: i32 = 2;
 
-/// The size of all names in rows of this width, up to `size`. `longest` is the width of the longest at the smallest size.
-pub(super) fn name_size(size: i32, longest: i32, width: i32) -> i32 {
-    let room = width - 2 * INSET - SYMBOL_WIDTH - SYMBOL_GAP;
-    (TEXT_SIZE * room / longest.max(1)).clamp(TEXT_SIZE, size.max(TEXT_SIZE))
+/// How a chip says where its group came from, the longest form first.
+#[derive(Clone, Copy)]
+enum Origin {
+    Words,
+    Arrow,
+    /// The arrow with the broker's number alone.
+    Number,
 }
 
-/// `is_own` says whether the card's `broker` coordinates the group. A row has one mark at most, which gives way to a whole name.
+/// What all chips of a figure have in common.
+#[derive(Clone, Copy)]
+pub(super) struct Lettering {
+    size: i32,
+    origin: Origin,
+    /// The width of the longest name at the smallest size.
+    pub(super) longest: i32,
+}
+
+impl Lettering {
+    /// The largest names up to `size`, and the longest form of origins, that fit chips of this width.
+    pub(super) fn of(context: &Context<'_>, rows: &[Row], size: i32, width: i32) -> Self {
+        let (longest, room) = (longest_name(context, rows), width - 2 * INSET);
+        let size = (TEXT_SIZE * (room - SYMBOL_WIDTH - SYMBOL_GAP) / longest.max(1))
+            .clamp(TEXT_SIZE, size.max(TEXT_SIZE));
+        let fits = |(size, origin): &(i32, Origin)| {
+            let own = rows.iter().filter(|row| row.is_own);
+            own.filter_map(|row| context.scene.groups.get(row.index)).all(|group| {
+                // A name that is cut anyway keeps most of its chip.
+                let name = (longest <= room).then(|| Text::name(&group.id).size(*size).width());
+                origin.text(context, group).is_none_or(|text| {
+                    let pin = SYMBOL_WIDTH * i32::from(Mark::of_placement(group) == Mark::OffHash);
+                    name.unwrap_or(room * 2 / 3) + LABEL_GAP + pin + text.width() <= room
+                })
+            })
+        };
+        let forms = [(size, Origin::Words), (size, Origin::Arrow), (TEXT_SIZE, Origin::Arrow)];
+        let (size, origin) = forms.into_iter().find(fits).unwrap_or((TEXT_SIZE, Origin::Number));
+        Self { size, origin, longest }
+    }
+}
+
+impl Origin {
+    fn text(self, context: &Context<'_>, group: &SceneGroup) -> Option<Text> {
+        let id = group.moved_from.as_ref()?;
+        let name = context.state.broker_name(id);
+        let message = match (self, id.strip_prefix(broker_prefix(id))) {
+            (Self::Words, _) => naming(keys::FIGURE_FROM, &name),
+            (Self::Number, Some(number)) if !number.is_empty() => {
+                naming(keys::FIGURE_FROM_SHORT, &format!("#{number}"))
+            }
+            _ => naming(keys::FIGURE_FROM_SHORT, &name),
+        };
+        Some(Text::new(context.frame.say(message)).colour(Colour::MOVE))
+    }
+}
+
+/// A chip has one mark at most. That and its origin give way to a whole name.
 pub(super) fn draw(
     context: &Context<'_>,
-    (index, is_own): (usize, bool),
-    (mark, broker): (Option<Mark>, Option<&SceneBroker>),
+    Row { index, mark, is_own }: Row,
+    broker: Option<&SceneBroker>,
     area: Area,
-    size: i32,
+    Lettering { size, origin, .. }: Lettering,
     legend: &mut BTreeSet<Symbol>,
 ) -> Option<Figure> {
     let group = context.scene.groups.get(index)?;
@@ -50,7 +102,10 @@ pub(super) fn draw(
         }
         Some(Mark::Left) => (shape, Colour::FAINT),
         Some(Mark::Moved) => (shape.fill(Colour::MOVE_SOFT).class("moved"), Colour::MOVE),
-        Some(Mark::Needless) => (Mark::Needless.paint(shape).class("needless"), Colour::MOVE),
+        Some(Mark::Needless) => {
+            legend.insert(Symbol::OnRow(Mark::Needless));
+            (Mark::Needless.paint(shape).class("needless"), Colour::MOVE)
+        }
         Some(mark) => (mark.paint(shape), Colour::INK),
         None if context.is_down(group) => (shape.fill(Colour::WARNING_SOFT), Colour::INK),
         None if is_traced => (shape.fill(Colour::ACCENT_SOFT), Colour::INK),
@@ -62,12 +117,19 @@ pub(super) fn draw(
     }
     let (left, middle, mut right) = (area.x + INSET, area.centre_y(), area.right() - INSET);
     let plain = Text::name(&group.id).size(size).colour(colour);
-    let is_bold =
-        is_traced && left + plain.clone().bold().width() + SYMBOL_WIDTH + SYMBOL_GAP <= right;
+    let word = |key| Text::new(context.frame.say(key)).colour(Colour::FAINT);
+    let tag = match mark {
+        Some(Mark::Stale) => Some(word(keys::FIGURE_STALE)),
+        Some(Mark::Left) => Some(word(keys::FIGURE_SWEEP_DROPPED)),
+        _ => origin.text(context, group).filter(|_| is_own),
+    };
+    let kept =
+        tag.as_ref().map(|tag| tag.width() + LABEL_GAP).filter(|kept| 2 * kept <= area.width);
+    let kept = kept.unwrap_or(SYMBOL_WIDTH + SYMBOL_GAP);
+    let is_bold = is_traced && left + plain.clone().bold().width() + kept <= right;
     let forms = [plain.clone().bold_if(is_bold), plain.clone().size(TEXT_SIZE)];
     let whole = forms.into_iter().find(|name| left + name.width() <= right);
-    let name = whole
-        .unwrap_or_else(|| plain.size(TEXT_SIZE).fit(right - left - SYMBOL_WIDTH - SYMBOL_GAP));
+    let name = whole.unwrap_or_else(|| plain.size(TEXT_SIZE).fit(right - left - kept - 1));
     let end = left + name.width();
     row.add(name.at(left, middle).class("name"));
     if let Some(fate) = fate {
@@ -82,7 +144,16 @@ pub(super) fn draw(
             legend.insert(symbol);
         }
     } else {
-        match symbol(context, group, is_own) {
+        let symbol = symbol(context, group, is_own);
+        let beside = if symbol.is_some_and(|own| own != Symbol::AtRisk) { SYMBOL_WIDTH } else { 0 };
+        // The origin stays clear of the red corner.
+        right -= SYMBOL_GAP * i32::from(symbol == Some(Symbol::AtRisk));
+        if let Some(tag) = tag.filter(|tag| end + LABEL_GAP + beside + tag.width() <= right) {
+            let width = tag.width();
+            row.add(tag.right().at(right, middle).class("origin"));
+            right -= width + SYMBOL_GAP;
+        }
+        match symbol {
             Some(Symbol::AtRisk) => row.shapes.extend(risk::corners([area], risk::ROW_SIZE)),
             Some(symbol) if end + SYMBOL_WIDTH <= right => {
                 row.shapes.extend(symbol.draw((right - SYMBOL_WIDTH / 2, middle)));
